@@ -34,6 +34,28 @@ public record AccountAccess(
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
+    /** Creates access with {@link AccountSecurity#NONE}. */
+    public AccountAccess(
+            Assignment assignment,
+            boolean rightsBlocked,
+            int calendarRenewals,
+            int idChanges,
+            int emailChanges,
+            EndedSessions endedSessions,
+            Optional<TermsOfUse.Acceptance> terms,
+            boolean emailUntrusted) {
+        this(
+                assignment,
+                rightsBlocked,
+                calendarRenewals,
+                idChanges,
+                emailChanges,
+                endedSessions,
+                terms,
+                emailUntrusted,
+                AccountSecurity.NONE);
+    }
+
     public AccountAccess with(Assignment next) {
         return changed(copy -> copy.assignment = next);
     }

@@ -71,6 +71,29 @@ public record AccountHistory(
         missedMeetings = List.copyOf(missedMeetings);
     }
 
+    /** Creates a history without the facts that need level 4. */
+    public AccountHistory(
+            List<PeriodUse> uses,
+            List<Slot> pauses,
+            List<Instant> pausedFor,
+            Optional<Passage> passage,
+            AccountLife life,
+            List<Penalties> localPenalties,
+            List<Charge> charges,
+            int drawLosses) {
+        this(
+                uses,
+                pauses,
+                pausedFor,
+                passage,
+                life,
+                localPenalties,
+                charges,
+                new DrawPriority(drawLosses, 0, List.of()),
+                List.of(),
+                List.of());
+    }
+
     /** Returns the usage in the period whose first day is {@code first}. */
     public Optional<PeriodUse> use(LimitPeriod period, LocalDate first) {
         for (PeriodUse each : uses) {
@@ -125,6 +148,11 @@ public record AccountHistory(
 
     public AccountHistory with(DrawPriority next) {
         return changed(copy -> copy.drawPriority = next);
+    }
+
+    /** Sets the value that {@link #drawLosses} returns. */
+    public AccountHistory withDrawLosses(int next) {
+        return with(new DrawPriority(next, 0, drawPriority.spent()));
     }
 
     public AccountHistory withProblemReports(List<Instant> next) {

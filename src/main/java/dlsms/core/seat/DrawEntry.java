@@ -39,6 +39,18 @@ public record DrawEntry(
         weekdays = List.copyOf(weekdays);
     }
 
+    /** Creates an entry whose wish has the period that the user asked for. */
+    public DrawEntry(
+            int number,
+            SeatWish wish,
+            Scope area,
+            LocalDate day,
+            List<DayOfWeek> weekdays,
+            LocalDate lastDay,
+            Optional<ReservationId> stoppedBy) {
+        this(number, wish, area, day, weekdays, lastDay, stoppedBy, Optional.empty());
+    }
+
     public UserId user() {
         return wish.user();
     }

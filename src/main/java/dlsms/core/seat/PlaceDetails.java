@@ -43,6 +43,20 @@ public record PlaceDetails(
         localNames = Collections.unmodifiableSortedMap(new TreeMap<>(localNames));
     }
 
+    /** Creates details without a picture. */
+    public PlaceDetails(
+            int number,
+            Scope scope,
+            String name,
+            String floor,
+            String contact,
+            List<PlanShape> plan,
+            SortedMap<LibraryDetail, String> library,
+            Optional<ScreensOff> screensOff,
+            SortedMap<String, String> localNames) {
+        this(number, scope, name, floor, contact, plan, library, screensOff, localNames, Picture.NONE);
+    }
+
     /** Returns empty details for the scope. */
     public static PlaceDetails none(int number, Scope scope) {
         return new PlaceDetails(
@@ -145,7 +159,8 @@ public record PlaceDetails(
                     before.picture());
         }
 
-        private static <K> SortedMap<K, String> merged(SortedMap<K, String> before, SortedMap<K, String> changes) {
+        /** Applies changes to texts. An empty text removes its key. */
+        static <K> SortedMap<K, String> merged(SortedMap<K, String> before, SortedMap<K, String> changes) {
             var set = new TreeMap<>(before);
             set.putAll(changes);
             set.values().removeIf(String::isEmpty);

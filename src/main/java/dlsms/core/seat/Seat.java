@@ -60,6 +60,11 @@ public record Seat(
                 : 2 * SeatDetails.Position.MAX + Math.abs(number() - other.number());
     }
 
+    /** Returns the distance on a plan without a picture. */
+    public double distanceTo(Seat other) {
+        return distanceTo(other, Picture.File.NONE);
+    }
+
     /** Returns whether the seat is a group room. */
     public boolean isRoom() {
         return details.features().contains(SeatFeature.GROUP_ROOM);

@@ -57,6 +57,18 @@ public record SeatDetails(
         lent = List.copyOf(lent);
     }
 
+    /** Creates details without a report and a picture. */
+    public SeatDetails(
+            List<SeatFeature> features,
+            SortedMap<SeatQuantity, Integer> quantities,
+            List<Closing> closings,
+            Optional<Position> position,
+            boolean retired,
+            SortedMap<SeatText, String> texts,
+            List<Slot> lent) {
+        this(features, quantities, closings, position, retired, texts, lent, Optional.empty(), Picture.NONE);
+    }
+
     /** Returns the times in which the seat is closed or lent. */
     public Stream<Slot> blocked() {
         return Stream.concat(closings.stream().map(Closing::slot), lent.stream());
@@ -95,6 +107,11 @@ public record SeatDetails(
             double across = (x - other.x) * picture.relativeWidth();
             double down = (y - other.y) * picture.relativeHeight();
             return Math.sqrt(across * across + down * down);
+        }
+
+        /** Returns the distance on a plan without a picture. */
+        public double distanceTo(Position other) {
+            return distanceTo(other, Picture.File.NONE);
         }
 
         /** Returns whether the position lies within the bounds of the plan. */

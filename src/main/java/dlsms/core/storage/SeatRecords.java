@@ -48,8 +48,10 @@ public interface SeatRecords {
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastUpTo(ReservationId last, int max);
 
-    /** Returns the content of a picture. Thread-safe. */
-    Optional<Picture.Content> picture(String hash);
+    /** Returns the content of a picture. By default, the records have none. Thread-safe. */
+    default Optional<Picture.Content> picture(String hash) {
+        return Optional.empty();
+    }
 
     /** Returns the reader for totals and ranges of the history. Thread-safe. */
     StoredHistory history();

@@ -32,6 +32,18 @@ public record StateChange(
         List<RememberedRequest> requests,
         long requestsKeptFrom) {
 
+    /** Creates a change without pictures. */
+    public StateChange(
+            AppliedState applied,
+            List<EntryEvents> events,
+            List<Reservation> forgotten,
+            List<SeatEvent.MessagesChanged> messages,
+            List<DayTotals> totals,
+            List<RememberedRequest> requests,
+            long requestsKeptFrom) {
+        this(applied, events, forgotten, messages, totals, Map.of(), requests, requestsKeptFrom);
+    }
+
     /** Creates a change without messages, totals and pictures. */
     public StateChange(
             AppliedState applied,

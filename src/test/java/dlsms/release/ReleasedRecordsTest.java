@@ -1,0 +1,54 @@
+package dlsms.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountAccess;
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.state.Capacity;
+import dlsms.core.storage.SeatRecords;
+import dlsms.core.storage.StateChange;
+import java.lang.reflect.Constructor;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the members of release 0.4 that the product itself no longer calls. */
+class ReleasedRecordsTest {
+
+    @Test
+    void recordsKeepTheirShorterConstructors() {
+        Map<Class<?>, Integer> parameters = Map.of(
+                AccountAccess.class, 8,
+                AccountHistory.class, 8,
+                Capacity.class, 5,
+                DrawEntry.class, 7,
+                PlaceDetails.class, 9,
+                ReservationDetails.class, 13,
+                SeatDetails.class, 7,
+                StateChange.class, 7);
+
+        parameters.forEach((type, count) -> assertThat(type.getConstructors())
+                .as(type.getName())
+                .extracting(Constructor::getParameterCount)
+                .contains(count));
+    }
+
+    @Test
+    void methodsNeedNoPicture() throws NoSuchMethodException {
+        assertThat(new SeatDetails.Position(1, 1).distanceTo(new SeatDetails.Position(4, 5)))
+                .isEqualTo(5);
+        assertThat(Seat.class.getMethod("distanceTo", Seat.class).getReturnType())
+                .isEqualTo(double.class);
+        assertThat(SeatRecords.class.getMethod("picture", String.class).isDefault())
+                .isTrue();
+    }
+
+    @Test
+    void drawLossesCanBeSet() {
+        assertThat(AccountHistory.NONE.withDrawLosses(3).drawLosses()).isEqualTo(3);
+    }
+}
