@@ -86,7 +86,7 @@ public record ApiServices(
                 new TermsApi(new Terms(gateway)),
                 new AccountEndApi(gateway, new MissingPeople(imports)),
                 new LibraryApi(useCases.places()),
-                new PictureApi(new Pictures(gateway)),
+                new PictureApi(new Pictures(gateway), gate.permits()),
                 new TextApi(new LibraryTexts(gateway)),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(

@@ -7,6 +7,7 @@ import dlsms.core.seat.value.TextField;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.Times;
 import dlsms.core.seat.value.UserId;
+import dlsms.integration.language.LanguageTags;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -53,6 +54,11 @@ public final class Inputs {
                                 .map(problem -> bad(each.getKey().rule(), problem))
                                 .stream())
                 .findFirst();
+    }
+
+    /** Validates a key of a field that maps language tags to texts. */
+    public static Optional<Failure> languageKey(String field, String key) {
+        return unless(LanguageTags.standard(key).isPresent(), field, "each key of " + field + " " + LanguageTags.RULE);
     }
 
     /** Validates the branch, area and group to which a setting applies. */

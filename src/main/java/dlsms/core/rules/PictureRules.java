@@ -3,7 +3,6 @@ package dlsms.core.rules;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Picture;
-import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
@@ -29,12 +28,7 @@ final class PictureRules {
     }
 
     private static Decision set(RuleContext context, Scope area, Picture.Change change) {
-        Picture before = context.state()
-                .places()
-                .details()
-                .get(area)
-                .map(PlaceDetails::picture)
-                .orElse(Picture.NONE);
+        Picture before = context.state().places().detailsOf(area).picture();
         Picture after = change.of(before);
         return refused(context, before, after)
                 .orElseGet(() -> PlaceRules.changed(context, Cause.PICTURE_SET, details -> details.with(after), area));
@@ -52,8 +46,7 @@ final class PictureRules {
             return Optional.of(Decision.of(Refusal.limitReached("pictureDescriptionsMax", Picture.DESCRIPTIONS_MAX)));
         }
         long growth = after.file().bytes() - before.file().bytes();
-        long total = context.state().pictures().mapToLong(Picture.File::bytes).sum();
-        return total + growth > Picture.TOTAL_BYTES_MAX
+        return context.state().pictures().bytes() + growth > Picture.TOTAL_BYTES_MAX
                 ? Optional.of(Decision.of(Refusal.limitReached("picturesBytesMax", Picture.TOTAL_BYTES_MAX)))
                 : Optional.empty();
     }

@@ -78,11 +78,13 @@ final class SeatSearch {
         }
         while (!candidates.isEmpty()) {
             Optional<Seat> centre = near.filter(seat -> index.areaOf(seat).intersects(candidates));
-            BitSet left = index.areaOf(centre.orElseGet(() -> index.seat(candidates.nextSetBit(0))));
+            Seat inArea = centre.orElseGet(() -> index.seat(candidates.nextSetBit(0)));
+            Picture.File picture = planOf(inArea);
+            BitSet left = index.areaOf(inArea);
             left.and(candidates);
             candidates.andNot(left);
-            for (Iterator<Seat> seats = bestFirst(left, centre); seats.hasNext(); ) {
-                List<Seat> group = group(seats.next(), together, left);
+            for (Iterator<Seat> seats = bestFirst(left, centre, picture); seats.hasNext(); ) {
+                List<Seat> group = group(seats.next(), together, left, picture);
                 if (group.size() == together) {
                     if (group.stream().anyMatch(this::isFreedLate)) {
                         candidates.or(left); // the rules may refuse the shorter period, but allow the other seats
@@ -97,11 +99,10 @@ final class SeatSearch {
     }
 
     /** Orders an area's seats by distance from the centre. Without one, the smallest room or lowest number is first. */
-    private Iterator<Seat> bestFirst(BitSet numbers, Optional<Seat> centre) {
+    private Iterator<Seat> bestFirst(BitSet numbers, Optional<Seat> centre, Picture.File picture) {
         if (centre.isEmpty() && index.seat(numbers.nextSetBit(0)).details().people() == 1) {
             return index.seats((BitSet) numbers.clone()).iterator();
         }
-        Picture.File picture = centre.map(this::planOf).orElse(Picture.File.NONE);
         List<Ranked> all = new ArrayList<>();
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
             Seat seat = index.seat(number);
@@ -137,7 +138,7 @@ final class SeatSearch {
     }
 
     /** Collects up to {@code max} free seats together with the first, and removes those it tries from {@code left}. */
-    private List<Seat> group(Seat first, int max, BitSet left) {
+    private List<Seat> group(Seat first, int max, BitSet left, Picture.File picture) {
         List<Seat> group = new ArrayList<>();
         var reached = new PriorityQueue<>(List.of(new Ranked(0, first)));
         while (group.size() < max && !reached.isEmpty()) {
@@ -146,7 +147,7 @@ final class SeatSearch {
                 group.add(seat);
                 if (group.size() < max) {
                     index.neighboursOf(seat)
-                            .forEach(next -> reached.add(new Ranked(first.distanceTo(next, planOf(first)), next)));
+                            .forEach(next -> reached.add(new Ranked(first.distanceTo(next, picture), next)));
                 }
             }
             left.clear(seat.number());

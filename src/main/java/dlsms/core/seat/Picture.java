@@ -79,10 +79,9 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
         }
 
         public Picture of(Picture before) {
-            var merged = new TreeMap<>(before.descriptions());
-            merged.putAll(descriptions);
-            merged.values().removeIf(String::isEmpty);
-            return new Picture(upload.map(Upload::file).orElse(before.file()), merged);
+            return new Picture(
+                    upload.map(Upload::file).orElse(before.file()),
+                    PlaceDetails.Change.merged(before.descriptions(), descriptions));
         }
     }
 

@@ -6,8 +6,11 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Picture;
+import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.AppliedState;
@@ -24,7 +27,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -86,14 +88,22 @@ final class PendingWrite {
     }
 
     /** Stores the content of an upload that the state now uses, and deletes whatever it no longer uses. */
-    void uploaded(Picture.Upload upload, List<Picture.File> before, List<Picture.File> after) {
-        Set<String> used = after.stream().map(Picture.File::hash).collect(Collectors.toCollection(TreeSet::new));
-        before.stream()
-                .filter(file -> !used.contains(file.hash()))
+    void uploaded(Picture.Upload upload, Decision decision, Set<String> used) {
+        decision.events().stream()
+                .flatMap(event -> event.changed().flatMap(SeatEvent.Changed::before).stream())
+                .map(before -> pictureOf(before).file())
+                .filter(file -> file.exists() && !used.contains(file.hash()))
                 .forEach(file -> pictures.put(file.hash(), Optional.empty()));
         if (used.contains(upload.file().hash())) {
             pictures.put(upload.file().hash(), Optional.of(upload.content()));
         }
+    }
+
+    private static Picture pictureOf(StateRecord record) {
+        if (record instanceof Seat seat) {
+            return seat.details().picture();
+        }
+        return record instanceof PlaceDetails place ? place.picture() : Picture.NONE;
     }
 
     /** Records reservations that move from the state to the history. */

@@ -27,6 +27,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.AppliedState;
 import dlsms.core.storage.LatestTimeReset;
 import dlsms.core.storage.SeatRecords;
+import dlsms.core.storage.StateChange;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.node.StateMachine;
@@ -64,6 +65,7 @@ public final class SeatMachine implements StateMachine {
     private final PresenceWatch presence = new PresenceWatch();
     private final History history;
     private volatile Published published;
+    private volatile long picturesVersion; // only the main loop writes it
     private final AtomicReference<UpgradeHold> reportedUpgradeHold = new AtomicReference<>(UpgradeHold.NONE);
     private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
 
@@ -111,6 +113,7 @@ public final class SeatMachine implements StateMachine {
         changes = new PendingWrite(applied.eventsHash());
         dropDue = new DropDue();
         versions = new BranchVersions(applied.position().index());
+        picturesVersion += 1;
         marks.forget();
         history.changes();
         accounts.load(state);
@@ -212,18 +215,17 @@ public final class SeatMachine implements StateMachine {
     private SeatAnswer decide(Request request, LogPosition position, long stampMicros) {
         Instant stamp = Micros.toInstant(stampMicros);
         Actor actor = rules.withRights(state, request.actor(), stamp, request.command());
-        Optional<Picture.Upload> upload = request.command() instanceof SeatCommand.SetPicture set
-                ? set.change().upload()
-                : Optional.empty();
-        List<Picture.File> pictures = upload.isPresent() ? state.pictures().toList() : List.of();
         Decision decision = rules.apply(
                 state,
                 stamp,
                 request.command(),
                 rules.decide(state, actor, stamp, request.command()),
                 event -> happens(position.index(), event));
-        if (upload.isPresent()) {
-            changes.uploaded(upload.get(), pictures, state.pictures().toList());
+        if (request.command() instanceof SeatCommand.SetPicture set) {
+            set.change()
+                    .upload()
+                    .ifPresent(upload ->
+                            changes.uploaded(upload, decision, state.pictures().hashes()));
         }
         requestIds.applied(request.command(), stampMicros);
         changes.happened(position, stampMicros, actor, decision);
@@ -249,7 +251,11 @@ public final class SeatMachine implements StateMachine {
 
     private void write() {
         long keptFrom = requestIds.keptFrom(applied.position().index() + 1);
-        records.write(changes.change(applied, requestIds.unwritten(), keptFrom));
+        StateChange change = changes.change(applied, requestIds.unwritten(), keptFrom);
+        records.write(change);
+        if (!change.pictures().isEmpty()) {
+            picturesVersion += 1;
+        }
         requestIds.written();
         changes = new PendingWrite(applied.eventsHash());
     }
@@ -429,6 +435,11 @@ public final class SeatMachine implements StateMachine {
     /** Reads the content of a picture from disk. Thread-safe, but must not be called on the main loop. */
     public Optional<Picture.Content> picture(String hash) {
         return records.picture(hash);
+    }
+
+    /** Returns a number that increases after the pictures on disk have changed. Thread-safe. */
+    public long picturesVersion() {
+        return picturesVersion;
     }
 
     /** Reads a past reservation from disk. Thread-safe, but must not be called on the main loop. */

@@ -12,7 +12,6 @@ import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
@@ -61,15 +60,15 @@ final class StateVerification {
         }
         RecordKind.ALL.forEach(kind ->
                 walk(kind.family(), kind.prefix(), (key, record) -> check(key, kind.read(key, record))));
-        state.pictures().forEach(this::hasContent);
+        state.pictures().hashes().forEach(this::hasContent);
         each(ColumnFamily.REQUESTS, RequestRecord.parser(), this::request);
         walk(ColumnFamily.EVENTS, this::events);
         outbox();
         past();
     }
 
-    private void hasContent(Picture.File file) {
-        byte[] key = MetaKey.picture(file.hash());
+    private void hasContent(String hash) {
+        byte[] key = MetaKey.picture(hash);
         findings.checking(
                 ColumnFamily.META,
                 key,

@@ -4,6 +4,9 @@ import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.value.SeatId;
+import dlsms.net.gate.Limit;
+import dlsms.net.gate.Permit;
+import dlsms.net.gate.Permits;
 import dlsms.service.Failure;
 import dlsms.service.Result;
 import dlsms.service.grpc.DirectCalls;
@@ -15,27 +18,18 @@ import dlsms.wire.v1.SetAreaPictureRequest;
 import dlsms.wire.v1.SetSeatPictureRequest;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
-import java.lang.ref.WeakReference;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 
 /** Implements the gRPC service dlsms.v1.PictureService. */
 public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase {
 
-    /** gRPC keeps a copy of the file for each call until the caller has read it, unlike HTTP. */
-    private static final int GRPC_DOWNLOADS_MAX = 16;
-
     private final Pictures pictures;
-    private final Semaphore grpcDownloads = new Semaphore(GRPC_DOWNLOADS_MAX);
+    private final Permits permits;
 
-    /** The files that are being sent, by hash, so that a crowd of callers shares one copy. */
-    private final Map<String, WeakReference<HttpBody>> inTransit = new HashMap<>();
-
-    public PictureApi(Pictures pictures) {
+    public PictureApi(Pictures pictures, Permits permits) {
         this.pictures = pictures;
+        this.permits = permits;
     }
 
     @Override
@@ -68,29 +62,21 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
 
     @Override
     public void getPictureFile(GetPictureFileRequest request, StreamObserver<HttpBody> to) {
-        boolean holdsPermit = !DirectCalls.isCurrent() && grpcDownloads.tryAcquire();
+        Optional<Limit> reached = DirectCalls.isCurrent() ? Optional.empty() : takePermit();
         Replies.send(
                 to,
-                incoming -> holdsPermit || DirectCalls.isCurrent()
+                incoming -> reached.isEmpty()
                         ? pictures.content(incoming.read(), request.getHash())
-                        : CompletableFuture.completedFuture(Result.failed(new Failure.Busy("pictureDownloadsMax"))),
-                content -> shared(request.getHash(), content));
-        if (holdsPermit) {
-            // The context ends when the response has been written, or when the caller has gone.
-            Context.current().addListener(ended -> grpcDownloads.release(), Runnable::run);
-        }
+                        : CompletableFuture.completedFuture(Result.<HttpBody>failed(Failure.Busy.of(reached.get()))),
+                file -> file);
     }
 
-    private synchronized HttpBody shared(String hash, dlsms.core.seat.Picture.Content content) {
-        inTransit.values().removeIf(file -> file.refersTo(null));
-        HttpBody file = Optional.ofNullable(inTransit.get(hash))
-                .map(WeakReference::get)
-                .orElseGet(() -> HttpBody.newBuilder()
-                        .setContentType(content.mediaType())
-                        .setData(ByteString.copyFrom(content.bytes()))
-                        .build());
-        inTransit.put(hash, new WeakReference<>(file));
-        return file;
+    /** Takes a permit for the current call, and returns the limit that refuses it, if any. */
+    private Optional<Limit> takePermit() {
+        Permit permit = permits.pictureDownload();
+        // The context ends when the response has been written, or when the caller has gone.
+        Context.current().addListener(ended -> permit.giveBack(), Runnable::run);
+        return permit.refusedFor();
     }
 
     static Picture message(dlsms.core.seat.Picture picture) {

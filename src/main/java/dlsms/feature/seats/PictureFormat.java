@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 /** The media type of a picture and its size in pixels, as a browser shows it. The pixels are never decoded. */
 record PictureFormat(String mediaType, int width, int height) {
 
-    /** Phones refuse to decode larger pictures. */
     private static final long PIXELS_MAX = 32_000_000;
 
     private static final String DAMAGED = "the picture is damaged or incomplete";

@@ -1,5 +1,6 @@
 package dlsms.feature.seats;
 
+import com.google.api.HttpBody;
 import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Refusal;
@@ -32,14 +33,16 @@ import org.slf4j.LoggerFactory;
 public final class Pictures {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
-    private static final Result<Picture.Content> UNKNOWN =
+    private static final Result<HttpBody> UNKNOWN =
             Result.failed(new Failure.Rejected(Refusal.PICTURE_UNKNOWN.rejected()));
     private static final Logger LOG = LoggerFactory.getLogger(Pictures.class);
 
     private final Gateway gateway;
+    private final SharedFiles files;
 
     public Pictures(Gateway gateway) {
         this.gateway = gateway;
+        this.files = new SharedFiles(gateway.machine()::picture, gateway.machine()::picturesVersion);
     }
 
     /** @param content the new file; no bytes remove the current one */
@@ -82,14 +85,14 @@ public final class Pictures {
     private static Result<Picture.Change> validated(Optional<byte[]> content, Map<String, String> descriptions) {
         var texts = new TreeMap<String, String>();
         for (Map.Entry<String, String> each : descriptions.entrySet()) {
-            Optional<String> tag = LanguageTags.standard(each.getKey());
-            Optional<Failure> problem = Inputs.unless(
-                            tag.isPresent(), "descriptions", "each key of descriptions " + LanguageTags.RULE)
+            Optional<Failure> problem = Inputs.languageKey("descriptions", each.getKey())
                     .or(() -> Inputs.text(TextRule.DESCRIPTION, each.getValue()));
             if (problem.isPresent()) {
                 return Result.failed(problem.get());
             }
-            texts.put(tag.orElseThrow(), each.getValue().strip());
+            texts.put(
+                    LanguageTags.standard(each.getKey()).orElseThrow(),
+                    each.getValue().strip());
         }
         return content.isEmpty()
                 ? Result.ok(new Picture.Change(Optional.empty(), texts))
@@ -119,7 +122,7 @@ public final class Pictures {
     }
 
     /** Needs no majority if this node has the file, because a hash always names the same content. */
-    CompletableFuture<Result<Picture.Content>> content(Call call, String hash) {
+    CompletableFuture<Result<HttpBody>> content(Call call, String hash) {
         if (!HASH.matcher(hash).matches()) {
             return CompletableFuture.completedFuture(UNKNOWN);
         }
@@ -129,8 +132,7 @@ public final class Pictures {
                         : gateway.read(call, state -> hash).thenCompose(current -> current.then(this::stored)));
     }
 
-    private CompletableFuture<Result<Picture.Content>> stored(String hash) {
-        return gateway.runAsync(
-                () -> gateway.machine().picture(hash).map(Result::ok).orElse(UNKNOWN));
+    private CompletableFuture<Result<HttpBody>> stored(String hash) {
+        return gateway.runAsync(() -> files.get(hash).map(Result::ok).orElse(UNKNOWN));
     }
 }

@@ -6,6 +6,7 @@ import java.text.ParseException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.ParserConfigurationException;
@@ -22,7 +23,7 @@ import org.xml.sax.helpers.DefaultHandler;
 final class SvgFormat extends DefaultHandler {
 
     private static final String NAMESPACE = "http://www.w3.org/2000/svg";
-    private static final String NO_PICTURE = "the file is no PNG, JPEG, WebP or SVG picture";
+    private static final String NO_PICTURE = "the file is not a PNG, JPEG, WebP or SVG picture";
 
     /** The length of the longer side. A drawing has no pixels, and its own units may be metres or micrometres. */
     private static final int SIDE = 4_000;
@@ -32,6 +33,10 @@ final class SvgFormat extends DefaultHandler {
     private static final Pattern LENGTH = Pattern.compile(NUMBER + "(|px|pt|pc|mm|cm|in)");
     private static final Map<String, Double> PIXELS_PER_UNIT =
             Map.of("", 1.0, "px", 1.0, "pt", 96 / 72.0, "pc", 16.0, "mm", 96 / 25.4, "cm", 96 / 2.54, "in", 96.0);
+
+    private static final Set<String> SCRIPT_ELEMENTS = Set.of("script", "iframe", "object", "embed");
+    private static final Pattern EVENT_HANDLER = Pattern.compile("on[a-z]+");
+    private static final Pattern SPACE = Pattern.compile("\\s");
 
     /** The JDK's defaults refuse drawings that name each style by an entity, or that embed their escaped source. */
     private static final Map<String, String> PARSER_LIMITS = Map.of(
@@ -102,10 +107,10 @@ final class SvgFormat extends DefaultHandler {
             isSvg = namespace.equals(NAMESPACE) && name.equals("svg");
             readSize(attributes);
         }
-        hasScript |= name.matches("script|iframe|object|embed");
+        hasScript |= SCRIPT_ELEMENTS.contains(name);
         for (int at = 0; at < attributes.getLength(); at++) {
-            String value = attributes.getValue(at).replaceAll("\\s", "").toLowerCase(Locale.ROOT);
-            hasScript |= attributes.getQName(at).matches("on[a-z]+") || value.contains("javascript:");
+            String value = SPACE.matcher(attributes.getValue(at)).replaceAll("").toLowerCase(Locale.ROOT);
+            hasScript |= EVENT_HANDLER.matcher(attributes.getQName(at)).matches() || value.contains("javascript:");
         }
     }
 

@@ -8,7 +8,6 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.TextRule;
-import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -88,7 +87,7 @@ public final class Places {
     }
 
     private static Optional<Failure> validateName(String tag, String name) {
-        return Inputs.unless(LanguageTags.standard(tag).isPresent(), "names", "each key of names " + LanguageTags.RULE)
+        return Inputs.languageKey("names", tag)
                 .or(() -> Inputs.text(TextRule.BRANCH, name).map(failure -> about(LocalName.fieldOf(tag), failure)));
     }
 

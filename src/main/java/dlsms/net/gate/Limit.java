@@ -28,6 +28,9 @@ public enum Limit {
     LIVE_PER_ADDRESS("livePerAddressMax", 6_000),
     LIVE("liveMax", 8_192),
 
+    /** Pictures being sent over gRPC, which keeps a copy for each call until the caller has read it, unlike HTTP. */
+    PICTURE_DOWNLOADS("pictureDownloadsMax", 16),
+
     /** Bytes of unfinished requests and answers; mostly answers that callers don't read. */
     BYTES_PER_ADDRESS("bytesHeldPerAddressMax", 24 << 20),
     /** Bytes held by unauthenticated calls and watch streams. */

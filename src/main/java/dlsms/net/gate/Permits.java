@@ -21,6 +21,7 @@ public final class Permits {
     private final BoundedCount openCalls = new BoundedCount(Limit.OPEN_CALLS);
     private final BoundedCount watches = new BoundedCount(Limit.WATCHES);
     private final BoundedCount live = new BoundedCount(Limit.LIVE);
+    private final BoundedCount pictureDownloads = new BoundedCount(Limit.PICTURE_DOWNLOADS);
     private final BoundedCount connections;
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong openBytes = new AtomicLong();
@@ -89,6 +90,11 @@ public final class Permits {
     /** Takes a permit to which only the limit on uploaded bytes applies. */
     public Permit upload() {
         return take(share(CallerAddress.UNKNOWN), List.of(), Kind.UPLOAD, Optional.empty());
+    }
+
+    /** Takes a permit to send a picture over gRPC. Even a refused permit must be released. */
+    public Permit pictureDownload() {
+        return take(share(CallerAddress.UNKNOWN), List.of(pictureDownloads), Kind.CALL, Optional.empty());
     }
 
     /**

@@ -140,7 +140,7 @@ class PictureFormatTest {
     @Test
     void otherFilesAreRefusedWithTheCause() {
         for (String text : List.of("%PDF-1.7", "GIF89a", "<html></html>", "<svg viewBox='0 0 1 1'/>", "\u00e9")) {
-            assertRefused(text.getBytes(UTF_8), "no PNG, JPEG, WebP or SVG");
+            assertRefused(text.getBytes(UTF_8), "is not a PNG, JPEG, WebP or SVG");
         }
         assertRefused(svg("", ""), "has no size");
         assertRefused(svg("viewBox='0 0 1 1'", "<g>"), "incomplete");

@@ -93,7 +93,7 @@ class PicturesOverHttpTest extends OnOneNode {
         assertThat(staff.send(SEAT, upload(ofSize(Picture.FILE_BYTES_MAX + 1, 1)))
                         .body())
                 .contains("pictureBytesMax");
-        assertThat(staff.send(SEAT, upload(new byte[] {1, 2})).body()).contains("no PNG, JPEG, WebP or SVG");
+        assertThat(staff.send(SEAT, upload(new byte[] {1, 2})).body()).contains("is not a PNG, JPEG, WebP or SVG");
         assertThat(staff.send(SEAT, "{'descriptions':{'en':'%s'}}".formatted("x".repeat(301)))
                         .body())
                 .contains("longer than 300");

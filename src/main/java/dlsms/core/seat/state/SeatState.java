@@ -59,6 +59,7 @@ public final class SeatState {
     private final MessageQueue messages = new MessageQueue();
     private final LoanBook loans = new LoanBook();
     private final DrawBook draws = new DrawBook(this);
+    private final PictureUses pictures = new PictureUses();
     private final SeatIndex index;
     private Calendars calendars = Calendars.NONE;
     private List<OwnTexts> ownTexts = List.of();
@@ -134,7 +135,11 @@ public final class SeatState {
             }
             case BookingRules gone when changed.after().isEmpty() -> rules.remove(gone.number());
             case OpeningHours gone when changed.after().isEmpty() -> calendars = calendars.without(gone.number());
-            case PlaceDetails gone when changed.after().isEmpty() -> places.remove(gone);
+            case PlaceDetails gone
+            when changed.after().isEmpty() -> {
+                pictures.replace(places.detailsOf(gone.scope()).picture(), Picture.NONE);
+                places.remove(gone);
+            }
             case PlaceRecord set -> restore(changed.record());
             case OwnTexts own -> setOwnTexts(own.number(), changed.after().map(OwnTexts.class::cast));
             case LoanRecord record -> loans.apply(changed);
@@ -170,20 +175,18 @@ public final class SeatState {
             case WaitlistEntry entry -> restore(entry);
             case BookingRules set -> rules.put(set);
             case OpeningHours set -> calendars = calendars.with(set);
-            case PlaceDetails set -> places.put(set);
+            case PlaceDetails set -> {
+                pictures.replace(places.detailsOf(set.scope()).picture(), set.picture());
+                places.put(set);
+            }
             case LoanRecord record -> loans.put(record);
             case OwnTexts own -> setOwnTexts(own.number(), Optional.of(own));
             case DailyDrawRecord record -> draws.put(record);
         }
     }
 
-    /** Returns the file of each area and seat that has one. This scans all seats. */
-    public Stream<Picture.File> pictures() {
-        return Stream.concat(
-                        seats().stream().map(seat -> seat.details().picture()),
-                        places().details().all().stream().map(PlaceDetails::picture))
-                .map(Picture::file)
-                .filter(Picture.File::exists);
+    public PictureUses pictures() {
+        return pictures;
     }
 
     private void setOwnTexts(int number, Optional<OwnTexts> after) {
@@ -579,8 +582,12 @@ public final class SeatState {
 
     /** Adds or replaces a seat, such as one loaded from disk. */
     public void restore(Seat seat) {
-        places.put(seat(seat.id()), seat);
-        index.put(seat(seat.id()), seat);
+        Optional<Seat> before = seat(seat.id());
+        pictures.replace(
+                before.map(old -> old.details().picture()).orElse(Picture.NONE),
+                seat.details().picture());
+        places.put(before, seat);
+        index.put(before, seat);
         seats.put(seat.id().value(), seat);
         reservations.bySeat().changed(seat.id());
         lastIds = lastIds.atLeast(new LastIds(0, seat.id().value(), 0, 0));
