@@ -25,6 +25,7 @@ import java.util.Optional;
 final class Opportunist implements Participant {
 
     private final Person person;
+    private final SimulatedTerm term;
     private final Service service;
     private final Building building;
     private final Pages pages;
@@ -32,6 +33,7 @@ final class Opportunist implements Participant {
 
     Opportunist(Person person, SimulatedTerm term) {
         this.person = person;
+        this.term = term;
         this.service = term.service;
         this.building = term.building;
         this.pages = new Pages(service, person);
@@ -57,12 +59,7 @@ final class Opportunist implements Participant {
                     .forEach(own -> send(new SeatCommand.CheckIn(own.id(), proof())));
         }
         if (!person.friends().isEmpty() && dice.percent(30)) {
-            service.state()
-                    .parties()
-                    .confirmedBy(person.id())
-                    .filter(Reservation::isAway)
-                    .toList()
-                    .forEach(room -> send(new PartyCommand.AnswerInvitation(room.id(), person.id(), false)));
+            pages.own().forEach(own -> abandonWithFriends(own, dice));
         }
         if (dice.percent(0.7)) {
             enterDraw(dice);
@@ -82,6 +79,21 @@ final class Opportunist implements Participant {
                 (dice.percent(70) ? own.reversed().stream().findFirst() : dice.anyOf(own))
                         .ifPresent(one -> exploit(next, one, dice));
             }
+        }
+    }
+
+    /** Uses a room whose guests stay at home, leaves without checking out, and has the guests decline. */
+    private void abandonWithFriends(Reservation room, Dice dice) {
+        List<UserId> guests = room.party().confirmedGuests();
+        if (guests.isEmpty() || !room.slot().contains(service.now()) || guests.stream().anyMatch(guest -> building.branchOf(guest).isPresent())) {
+            return;
+        }
+        if (room.status() == Reservation.Status.CONFIRMED) {
+            building.enter(person.id(), pages.seat(room.seat()).branch(), dice);
+            send(new SeatCommand.CheckIn(room.id(), proof()));
+        } else {
+            building.leave(person.id(), dice);
+            guests.forEach(guest -> service.send(term.person(guest).actor(), new PartyCommand.AnswerInvitation(room.id(), guest, false)));
         }
     }
 
