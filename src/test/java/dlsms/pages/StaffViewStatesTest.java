@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +137,74 @@ class StaffViewStatesTest {
         browser.awaitThat("return document.querySelector('[name=contact]')?.value === 'Ask at the desk'");
         browser.press("#content a[href='#terms']");
         browser.awaitThat("return document.querySelector('[name=text]')?.value === 'Be quiet'");
+    }
+
+    @Test
+    void draftOfTheTermsKeepsOnlyTheFieldsThatWereEdited() {
+        open(READS, "#terms");
+        browser.fill("[name=url]", "https://library.example/terms");
+        browser.press("#content a[href='#library']");
+        browser.find("[name=contact]");
+        JsonCalls.staff(node).ok("POST /v1/terms:set", "{'text':'By a colleague'}");
+
+        browser.press("#content a[href='#terms']");
+
+        browser.awaitThat("return document.querySelector('[name=text]')?.value === 'By a colleague'");
+        assertThat(browser.ask("return document.querySelector('[name=url]').value"))
+                .isEqualTo("https://library.example/terms");
+    }
+
+    @Test
+    void searchClaimsNothingAboutTextThatWasTypedAfterEnter() {
+        open(READS, "#today");
+        awaitLoaded();
+        browser.run("reads.matches = path => path === '/v1/users'");
+        browser.fill("#find", "Le");
+        browser.enter();
+        browser.awaitThat("return reads.held.length > 0");
+        browser.run("""
+                const box = document.getElementById('find');
+                box.value = 'Lena';
+                box.dispatchEvent(new Event('input'));
+                reads.matches = () => false;
+                reads.held.splice(0).forEach(release => release());""");
+
+        browser.await("#found", "Lena Librarian");
+        assertThat(browser.text()).doesNotContain("No person or seat matches");
+    }
+
+    @Test
+    void emptySearchBoxHasNoResultsAfterAVisitToAnotherPage() {
+        open(READS, "#today");
+        browser.fill("#find", "Nobody");
+        browser.await(".finder", "No results.");
+
+        visit("#today", "() => false");
+
+        browser.find("#find");
+        assertThat(browser.texts(".finder").getFirst()).doesNotContain("No results.");
+    }
+
+    @Test
+    void seatWithMoreReservationsThanItListsIsNotOfferedAsFree() {
+        JsonCalls staff = JsonCalls.staff(node);
+        Instant now = node.one.clock.now();
+        for (int hour = 1; hour <= 9; hour++) {
+            Instant start = now.plus(Duration.ofHours(hour));
+            staff.ok(
+                    "POST /v1/reservations",
+                    "{'user':'%d','seat_id':%d,'start_time':'%s','end_time':'%s'}"
+                            .formatted(WebNode.BOB, StudentAtPage.FIRST_SEAT, start, start.plusSeconds(1_800)));
+        }
+        open(READS, "#today");
+        awaitLoaded();
+        browser.press(".top button.main");
+
+        browser.set(
+                "dialog [name=date]",
+                LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(3).toString());
+
+        browser.await("dialog [name=seat] option:last-child", "may be taken at this time");
     }
 
     @Test

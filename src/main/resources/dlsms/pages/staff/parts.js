@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { saveFile } from '../save-file.js';
 import { isClosed, overlaps } from '../standing.js';
-import { libraryNow } from '../times.js';
+import { libraryNow, time } from '../times.js';
 import { locale, say } from '../words.js';
 import { csv } from './imports/csv.js';
 import { areaName, attempt, close, desk, seatName, seats } from './desk.js';
@@ -126,6 +126,13 @@ export function obstacle(seat, from, until) {
   return [...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until))
     ? say('staff.taken-then') : '';
 }
+
+/**
+ * Returns a warning if a period reaches beyond the reservations that a seat lists.
+ * @param {import('./desk.js').Seat} seat @param {Date} until
+ */
+export const uncertainty = ({ more_taken_from: from }, until) =>
+  (from && time(from) < until ? say('staff.maybe-taken') : '');
 
 /**
  * @param {(seat: import('./desk.js').Seat) => boolean} [fits]

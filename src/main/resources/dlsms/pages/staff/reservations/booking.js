@@ -6,7 +6,7 @@ import { isReported, isRoom } from '../../standing.js';
 import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
-import { box, field, form, obstacle, reason, select, value } from '../parts.js';
+import { box, field, form, obstacle, reason, select, uncertainty, value } from '../parts.js';
 import { choosePerson, chosenPerson, who } from '../who.js';
 
 /** @typedef {import('../desk.js').User} User */
@@ -89,15 +89,17 @@ function view() {
   const choices = free();
   const chosen = desk.live?.seats.get(state.seat);
   const isTaken = chosen && !choices.includes(chosen);
-  const reportedLast = [...choices].sort((one, other) => +isReported(one, start()) - +isReported(other, start()));
-  const shown = isTaken ? [chosen, ...reportedLast] : reportedLast;
+  const [from, until] = [start(), end()];
+  const isDoubtful = (/** @type {Seat} */ seat) => isReported(seat, from) || Boolean(uncertainty(seat, until));
+  const sorted = [...choices].sort((one, other) => +isDoubtful(one) - +isDoubtful(other));
+  const shown = isTaken ? [chosen, ...sorted] : sorted;
   return form(say('staff.book-for'), html`
     ${who()}
     ${select(seatKind(state.seat), 'seat', shown.map((seat) => ({
       id: seat.id ?? 0,
       text: [
-        seatName(seat), areaName(seat.area), isTaken && seat === chosen && obstacle(seat, start(), end()),
-        isReported(seat, start()) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
+        seatName(seat), areaName(seat.area), obstacle(seat, from, until) || uncertainty(seat, until),
+        isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
       ].filter(Boolean).join(' · '),
     })), state.seat, (event) => { state.seat = Number(value(event)); show(); })}
     <div class="triple">

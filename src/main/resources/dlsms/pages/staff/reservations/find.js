@@ -53,11 +53,10 @@ async function search() {
 /** Repeats a search that has no answer yet. */
 export const searchAgain = () => (state.text === state.searched ? undefined : search());
 
+const forget = () => Object.assign(state, { text: '', searched: '', people: [], seats: [], at: -1 });
+
 function clear() {
-  state.text = '';
-  state.searched = '';
-  state.people = [];
-  state.seats = [];
+  forget();
   /** @type {HTMLInputElement} */ (document.getElementById('find')).value = '';
   show();
 }
@@ -98,15 +97,17 @@ async function holderOf(text) {
 /** Opens the user, seat or reservation that matches exactly, or the only result. */
 const take = () => attempt(async () => {
   clearTimeout(state.next);
-  await search();
   const { text } = state;
+  await search();
   const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
   const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
   const all = found();
   const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
   const holder = match ? undefined : await holderOf(text);
   const one = match ?? (all.length === 1 ? all[0] : undefined);
-  if (holder) {
+  if (text !== state.text) {
+    return; // staff have typed on
+  } else if (holder) {
     clear();
     openPerson(holder, say('staff.reservation-number', { number: text }));
   } else if (one) {
@@ -160,6 +161,9 @@ addEventListener('keydown', (event) => {
 
 /** @param {import('../desk.js').Reservation[]} current the current reservations */
 export function finder(current) {
+  if (!document.getElementById('find')) {
+    forget(); // the box is new, and so it is empty
+  }
   state.current = current;
   const all = found();
   const hint = say(may('manage') ? 'staff.find' : 'staff.find-desk');

@@ -6,7 +6,7 @@ import { clock, date, datedPeriod, deadline, libraryNow, moment, shortDay, time,
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, close, desk, open, sayOfSeat, seatKind } from '../desk.js';
-import { field, form, obstacle, reason, seatChoices, select } from '../parts.js';
+import { field, form, obstacle, reason, seatChoices, select, uncertainty } from '../parts.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
@@ -132,7 +132,8 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   const fits = (/** @type {import('../desk.js').Seat} */ seat) =>
     seat.id === wanted.seat || (seat.people || 1) >= (each.party?.people ?? 1);
   const note = (/** @type {import('../desk.js').Seat} */ seat) => (seat.id === each.seat_id ? ''
-    : obstacle(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time)));
+    : obstacle(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time))
+      || uncertainty(seat, time(each.end_time)));
   const done = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();

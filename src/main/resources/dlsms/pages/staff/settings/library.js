@@ -4,9 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { brand, links, useLibrary } from '../../library.js';
 import { say } from '../../words.js';
-import { attempt, desk, show } from '../desk.js';
+import { attempt, show } from '../desk.js';
 import { field, inBase64, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
+import { mergeDraft } from './draft.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
 const logoBytesMax = 74_900;
@@ -31,13 +32,7 @@ const state = {
   editor: /** @type {number | undefined} */ (undefined),
 };
 
-/** Takes the saved branding, and keeps the edits that were made before a visit to another page. */
-async function read() {
-  const saved = await ask('/v1/library');
-  const edits = Object.entries(state.editor === desk.user?.id ? state.draft : {})
-    .filter(([name, text]) => text !== state.saved[/** @type {keyof typeof state.saved} */ (name)]);
-  Object.assign(state, { saved, draft: { ...saved, ...Object.fromEntries(edits) }, editor: desk.user?.id });
-}
+const read = async () => mergeDraft(state, await ask('/v1/library'));
 
 /** @type {import('../desk.js').Page} */
 export const library = {

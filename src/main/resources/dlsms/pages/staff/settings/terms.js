@@ -3,9 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { attempt, close, desk, open, show } from '../desk.js';
+import { attempt, close, open, show } from '../desk.js';
 import { field, form, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
+import { mergeDraft } from './draft.js';
 
 const textCharactersMax = 20_000;
 
@@ -22,14 +23,7 @@ function use(saved) {
   Object.assign(state, { saved, draft: { text: saved.text, url: saved.url } });
 }
 
-/** Takes the saved terms, and keeps the edits that were made before a visit to another page. */
-async function read() {
-  const saved = await ask('/v1/terms');
-  const { text, url } = state.draft;
-  const isEdited = state.editor === desk.user?.id && (text !== state.saved?.text || url !== state.saved.url);
-  use(saved);
-  Object.assign(state, { editor: desk.user?.id }, isEdited && { draft: { text, url } });
-}
+const read = async () => mergeDraft(state, await ask('/v1/terms'));
 
 /** @type {import('../desk.js').Page} */
 export const terms = {
@@ -72,9 +66,12 @@ const save = (body) => ask('/v1/terms:set', { verb: 'POST', body }).then(use, (e
   throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
 });
 
-const publish = () => attempt(() => save(state.draft), say('staff.terms-published'));
+/** @param {boolean} correction */
+const saveDraft = (correction) => save({ text: state.draft.text, url: state.draft.url, correction });
 
-const correct = () => attempt(() => save({ ...state.draft, correction: true }), say('staff.terms-corrected'));
+const publish = () => attempt(() => saveDraft(false), say('staff.terms-published'));
+
+const correct = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
 
 const remove = () => open(() => form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
   text: say('staff.terms-remove'),
