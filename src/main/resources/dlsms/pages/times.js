@@ -150,6 +150,8 @@ export const time = (text) => new Date(text ?? 0);
 
 const minute = 60_000;
 
+export const dayMillis = 1440 * minute;
+
 /** @param {number} minutes */
 export function span(minutes) {
   const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
@@ -203,7 +205,7 @@ export function left(moment) {
  * Returns the number of calendar days from today: 1 for any time tomorrow.
  * @param {Date} moment
  */
-export const daysUntil = (moment) => (Date.parse(date(moment)) - Date.parse(date(libraryNow()))) / (1440 * minute);
+export const daysUntil = (moment) => (Date.parse(date(moment)) - Date.parse(date(libraryNow()))) / dayMillis;
 
 /**
  * Returns the time to display for a deadline. Midnight becomes 23:59, because "10 Jan, 00:00" suggests that

@@ -166,6 +166,37 @@ class TruePagesTest {
     }
 
     @Test
+    void roomThatIsTooSmallForTheUsersPartySaysSo() {
+        alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1}");
+        alice.changeSeat(FIRST_SEAT, "{\"group_room\":true,\"people\":6}");
+        alice.changeSeat(FIRST_SEAT + 1, "{\"group_room\":true,\"people\":2}");
+        Instant now = alice.node.one.clock.now();
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"people\":4,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        alice.staff("/v1/reservations", body.formatted(WebNode.ALICE, FIRST_SEAT, now, now.plusSeconds(3_600)));
+
+        alice.signIn("/s/" + (FIRST_SEAT + 1));
+
+        browser.await(".desk", "There is only space for 2 here.");
+    }
+
+    @Test
+    void seatInAnotherAreaNamesTheQuotaOfTheChosenOne() {
+        alice.staff(
+                "/v1/bookingRules:set",
+                "{\"branch\":\"Engineering Library\",\"area\":\"Computer Lab\",\"day_minutes_max\":120}");
+        reserveForAlice(alice.node.one.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press(".asks .tomorrow");
+        browser.press(".asks .finish");
+
+        browser.press(".any .main");
+
+        browser.await(".outcome", "Computer Lab: You can reserve up to 2 h a day here.");
+        alice.check("any-quota");
+    }
+
+    @Test
     void refusalAppearsBesideTheButtonAndOffersWhatIsLeft() {
         alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":180}");
         reserveForAlice(alice.node.one.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));

@@ -85,7 +85,9 @@ final class Opportunist implements Participant {
     /** Uses a room whose guests stay at home, leaves without checking out, and has the guests decline. */
     private void abandonWithFriends(Reservation room, Dice dice) {
         List<UserId> guests = room.party().confirmedGuests();
-        if (guests.isEmpty() || !room.slot().contains(service.now()) || guests.stream().anyMatch(guest -> building.branchOf(guest).isPresent())) {
+        if (guests.isEmpty()
+                || !room.slot().contains(service.now())
+                || guests.stream().anyMatch(guest -> building.branchOf(guest).isPresent())) {
             return;
         }
         if (room.status() == Reservation.Status.CONFIRMED) {
@@ -93,7 +95,8 @@ final class Opportunist implements Participant {
             send(new SeatCommand.CheckIn(room.id(), proof()));
         } else {
             building.leave(person.id(), dice);
-            guests.forEach(guest -> service.send(term.person(guest).actor(), new PartyCommand.AnswerInvitation(room.id(), guest, false)));
+            guests.forEach(guest -> service.send(
+                    term.person(guest).actor(), new PartyCommand.AnswerInvitation(room.id(), guest, false)));
         }
     }
 

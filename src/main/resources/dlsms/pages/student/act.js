@@ -4,12 +4,13 @@ import { ask, Problem } from '../api.js';
 import { sentence } from '../refusals.js';
 import { ending, libraryNow, period, shortDay, span, time } from '../times.js';
 import { say } from '../words.js';
+import { areaQuotas } from './account/rules.js';
 import { addOwn, refreshAfter, rulesAt, watchSeat } from './data.js';
 import { allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName } from './page.js';
 import { withProof } from './presence/proof.js';
 import { isTaken, offeringInstead } from './reservations/instead.js';
 import { minutesMore } from './reservations/slots.js';
-import { fromNow } from './reservations/wish.js';
+import { fromNow, rulesThen } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -151,6 +152,7 @@ export function reserveAny(wish, instead) {
 /** @param {AnySeats} wish @param {Wanted[]} instead */
 async function createAny(wish, instead) {
   const { area } = page;
+  const [rules, seatArea] = [rulesThen(), page.live?.seats.get(instead[0].seat_id ?? 0)?.area];
   // The wish itself also changes with the clock and with the free seats.
   const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
   /** @type {{reservations: Reservation[], waitlist_entry?: WaitlistEntry}} */
@@ -167,7 +169,9 @@ async function createAny(wish, instead) {
   const said = await showReserved(reservations);
   const [first] = reservations;
   if (first.area !== area) {
-    const text = say('any.elsewhere', { wanted: areaName(area), area: areaName(first.area) });
+    const limits = seatArea === area ? areaQuotas(rules) : [];
+    const text = [say('any.elsewhere', { wanted: areaName(area), area: areaName(first.area) }),
+      ...limits.map((limit) => `${areaName(area)}: ${limit}`)].join(' ');
     page.outcome = { text, isTrue: () => page.mine.some(({ id }) => id === first.id) };
     return `${text} ${said}`;
   }

@@ -1,14 +1,12 @@
 /** Decides which notices are still true, and which of those the user has not read. */
 
 import { overlaps } from '../standing.js';
-import { date, libraryNow, time } from '../times.js';
+import { date, dayMillis, libraryNow, time } from '../times.js';
 import { knownLoans } from './loans/loan-data.js';
 import { page } from './page.js';
 
 /** @typedef {import('./page.js').Notice} Notice */
 /** @typedef {(notice: Notice, later: Notice[]) => unknown} Check */
-
-const dayMillis = 24 * 3_600_000;
 
 /** How long a notice about a past event is listed. */
 const recentMillis = 14 * dayMillis;

@@ -169,7 +169,9 @@ export function learnSeat({ seat_id: id, seat_label: label, group_room: isGroupR
 export const seatNames = (reservations) => [...new Set(reservations.map((each) => seatName(each.seat_id)))].join(', ');
 
 /** @param {string} [id] the id of an area in the current branch */
-export const areaName = (id = '') => page.areas.find((each) => each.id === id)?.name ?? id;
+export const areaName = (id = '') => areaOf(id)?.name ?? id;
+
+export const areaOf = (id = page.area) => page.areas.find((each) => each.id === id);
 
 /**
  * The areas of each branch in which the user has a reservation or a waitlist entry.

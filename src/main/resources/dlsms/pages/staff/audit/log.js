@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { labelCharsMax } from '../../standing.js';
-import { clock, date, day, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { clock, date, day, dayMillis, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { count, plain, say } from '../../words.js';
 import { areaName, attempt, desk, may, path, seatName, seats } from '../desk.js';
 import { tell } from './happened.js';
@@ -22,7 +22,6 @@ const entriesMax = 5_000;
 
 /** The number of days that a search covers if no start date is given. */
 const usualDays = 31;
-const dayMillis = 86_400_000;
 
 const state = {
   /**

@@ -4,13 +4,13 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { signInWays } from '../../session.js';
-import { date, libraryNow, moment, time, zoneNow } from '../../times.js';
+import { date, dayMillis, libraryNow, moment, time, zoneNow } from '../../times.js';
 import { plain, say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
 import { close, desk, open, show } from '../desk.js';
 import {
-  dayMillis, daysAfter, extensionField, facts, numberField, post, reservationsBox, termFields, termProblem,
+  daysAfter, extensionField, facts, numberField, post, reservationsBox, termFields, termProblem,
 } from './loan-parts.js';
 import { momentField, momentOf, sourceFields, sourceOf } from './number-source.js';
 import { field, fields, form, select, valuesOf } from '../parts.js';

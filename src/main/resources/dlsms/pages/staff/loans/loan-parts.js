@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { calendarDay, clock, date, deadline, time } from '../../times.js';
+import { calendarDay, clock, date, dayMillis, deadline, time } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, close, desk, show } from '../desk.js';
@@ -14,8 +14,6 @@ import { reload, update } from '../view-state.js';
 /** @typedef {import('../../words.js').Text} Text */
 /** @typedef {Schemas['LoanPlace']} Place */
 /** @typedef {{name: string, places: Place[]}} Group the places of one kind in one area */
-
-export const dayMillis = 86_400_000;
 
 /** The API's limits. */
 const loanDaysMax = 731;

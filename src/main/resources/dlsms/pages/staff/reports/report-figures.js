@@ -1,5 +1,6 @@
 /** Computes the reports' figures from the API's responses, and formats them for the user's locale. */
 
+import { dayMillis } from '../../times.js';
 import { count, locale } from '../../words.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -7,8 +8,6 @@ import { count, locale } from '../../words.js';
 /** @typedef {Schemas['AreaReport']} Area */
 /** @typedef {string | number | undefined} Figure a number from the API, which sends large numbers as strings */
 /** @typedef {{past_open_minutes?: Figure, used_minutes?: Figure}} Minutes */
-
-const dayMillis = 24 * 3_600_000;
 
 /** @template T @param {T[]} list @param {(each: T) => Figure} figure */
 export const sum = (list, figure) => list.reduce((total, each) => total + Number(figure(each) ?? 0), 0);

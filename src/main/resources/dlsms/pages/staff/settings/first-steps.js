@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { allRules, ask } from '../../api.js';
-import { libraryNow } from '../../times.js';
+import { dayMillis, libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
 import { desk, glance, may, open, path, seatCount, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
@@ -19,7 +19,6 @@ const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes
 const manualFolder = '/usr/share/doc/dlsms';
 
 const everyMillis = 15_000;
-const dayMillis = 24 * 3_600_000;
 
 /** The library counts as being in use if it has users and a reservation within this many days of now. */
 const runsDays = 3;

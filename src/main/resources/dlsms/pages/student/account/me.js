@@ -9,7 +9,7 @@ import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSigned
 import { loaded } from '../../view-state.js';
 import { count, language, languages, say, speak } from '../../words.js';
 import { messages, settingsRead, writeIn } from '../messages/messages.js';
-import { attempt, page, show, signedOut } from '../page.js';
+import { areaOf, attempt, page, show, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
 import { myData } from '../privacy/my-data.js';
 import { reader, stateOf } from '../reads.js';
@@ -124,7 +124,7 @@ export function meTab() {
   const hasNoPassword = isFromUniversity() || (ways?.directory && user.linked_services?.length);
   const misses = user.no_show_times?.length ?? 0;
   const branch = page.branches.find((each) => each.id === page.branch);
-  const area = page.areas.find((each) => each.id === page.area);
+  const area = areaOf();
   return html`
     <main class="reads me">
       ${brand()}

@@ -185,6 +185,12 @@ function sentencesOf(all, group, evenWidest) {
     .flatMap((part) => Object.entries(part(rules, group))).filter(([, each]) => each);
 }
 
+/** Returns the sentences of the quotas that are set for the area itself. @param {BookingRules} rules */
+export const areaQuotas = (rules) => sentencesOf(rules, '')
+  .filter(([name]) => /^(day|week|month|term)_.*_max$/.test(name)
+    && rules.sources?.some(({ rule, area }) => rule === name && area))
+  .map(([, text]) => text);
+
 /**
  * Renders the rules as lists, grouped by dates and reason so that each is stated only once.
  * @param {BookingRules} rules

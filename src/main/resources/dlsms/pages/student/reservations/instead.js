@@ -3,7 +3,7 @@
 import { ask, Problem } from '../../api.js';
 import { sentence } from '../../refusals.js';
 import { overlaps } from '../../standing.js';
-import { time } from '../../times.js';
+import { dayMillis, time } from '../../times.js';
 import { afterAction, page, show } from '../page.js';
 import { currentSelection } from '../refusal.js';
 import { endsToChoose, laterStart } from './wish.js';
@@ -20,7 +20,6 @@ import { endsToChoose, laterStart } from './wish.js';
  */
 
 const minute = 60_000;
-const dayMillis = 1440 * minute;
 
 /** The refusals that an earlier end may overcome. */
 const dependsOnEnd = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;

@@ -1,6 +1,7 @@
 /** Decides what taking a seat means for a user who already has a reservation at that time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { sentence } from '../../refusals.js';
 import { isRoom, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
@@ -15,6 +16,10 @@ import { endsToChoose, fromNow, rulesThen } from './wish.js';
 
 /** @param {Seat} seat @param {Reservation} own */
 export const hasSpace = (seat, own) => (own.party?.people ?? 1) <= (seat.people ?? 1);
+
+/** @param {Seat} seat */
+export const tooSmall = (seat) =>
+  html`<p>${sentence({ reason: 'TOO_MANY_PEOPLE', details: { people: String(seat.people) } })}</p>`;
 
 /**
  * Without a party, a desk's reservation doesn't move to a room, and no reservation moves to where guests are required.
@@ -63,5 +68,6 @@ export function moveOffer(old, seat, text = say('seats.move', called(seat.id))) 
     ? say('seats.said-reserved', { ...called(old.seat_id), when: period(start, end) })
     : say('desk.has-other', { ...called(old.seat_id), time: ending(end) })}</p>
     ${canMove(old, seat) ? html`${approvalWarning(old)}
-      <button class="main wide move" @click=${() => moveTo(old, seat)}>${text}</button>` : nothing}`;
+      <button class="main wide move" @click=${() => moveTo(old, seat)}>${text}</button>`
+    : hasSpace(seat, old) ? nothing : tooSmall(seat)}`;
 }

@@ -1,7 +1,6 @@
 /** The detail sheet for the selected seat, with the button that reserves it. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { sentence } from '../../refusals.js';
 import { words } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
 import { clock, deadline, ending, period, time } from '../../times.js';
@@ -11,7 +10,7 @@ import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
 import { called, page, show } from '../page.js';
 import { dayAxis, dayBar } from './day.js';
-import { hasSpace, resolveOverlap, moveOffer } from './own-seat.js';
+import { hasSpace, moveOffer, resolveOverlap, tooSmall } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { aboutRoom } from '../seats/pictures.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
@@ -164,7 +163,7 @@ function star(seat) {
 /** @param {import('../page.js').Reservation} old @param {Seat} seat @param {Date} from @param {Date} until */
 function changeButton(old, seat, from, until) {
   if (!hasSpace(seat, old)) {
-    return html`<p>${sentence({ reason: 'TOO_MANY_PEOPLE', details: { people: String(seat.people) } })}</p>`;
+    return tooSmall(seat);
   }
   const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
   return isSame ? html`<p>${say('change.how')}</p>` : html`

@@ -3,7 +3,7 @@
 import { extentOf, stretched } from '../../plan-picture.js';
 import { place } from '../../room.js';
 import { isRoom } from '../../standing.js';
-import { lastSeat, page } from '../page.js';
+import { areaOf, lastSeat, page } from '../page.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../page.js').Seat} Seat */
@@ -58,7 +58,7 @@ function ordinary(free) {
 
 /** @param {Seat} one @param {Seat} other */
 function distance(one, other) {
-  const extent = extentOf(page.areas.find((each) => each.id === one.area)?.picture);
+  const extent = extentOf(areaOf(one.area)?.picture);
   const [from, to] = [stretched(place(one), extent), stretched(place(other), extent)];
   return (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y)
     + Math.abs(other.id - one.id) / 1e6;

@@ -5,7 +5,7 @@ import { addressOf } from '../../plan-picture.js';
 import { widthOf } from '../../room.js';
 import { nameOf } from '../../standing.js';
 import { localName, say } from '../../words.js';
-import { page, show } from '../page.js';
+import { areaOf, show } from '../page.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 
@@ -50,7 +50,7 @@ export const aboutRoom = (seat) => (seat.picture
   ? html`<div class="row about-room">${photo(seat)}${description(seat.picture)}</div>` : nothing);
 
 export function areaDescription() {
-  const picture = page.areas.find((each) => each.id === page.area)?.picture;
+  const picture = areaOf()?.picture;
   const [, text] = chosenDescription(picture);
   return !text ? nothing : widthOf(text) > unfoldedCharsMax
     ? html`<details class="about-area"><summary>${description(picture)}</summary></details>`

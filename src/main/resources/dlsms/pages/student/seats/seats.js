@@ -15,7 +15,7 @@ import { dock } from './dock.js';
 import { header } from './header.js';
 import { list } from './list.js';
 import { Moves } from './moves.js';
-import { drawEntryOn, openingDay, page, show } from '../page.js';
+import { areaOf, drawEntryOn, openingDay, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
@@ -181,7 +181,7 @@ function seatsPage(wish, seats, isOld) {
   return html`
     <main class=${isOld ? 'find old' : 'find'}>
       ${isList ? list(seats, group, wish) : html`
-        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, shownArea())}</div></div>`}
+        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, areaOf())}</div></div>`}
       <div class="under">
         ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, allFree.length, isList ? [] : seats)}
         <div class="zoom">
@@ -192,8 +192,6 @@ function seatsPage(wish, seats, isOld) {
       ${dock(wish, seats, html`${alternatives}${lastSheet}`)}
     </main>`;
 }
-
-const shownArea = () => page.areas.find((each) => each.id === page.area);
 
 /** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
 const announced = { choice: '', text: '' };
@@ -249,7 +247,7 @@ export function settle() {
  * @param {HTMLElement} hall
  */
 function layOutIfChanged(hall) {
-  const area = shownArea();
+  const area = areaOf();
   const place = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
   if (moves?.hall === hall && arranged === place) {
     return false;
