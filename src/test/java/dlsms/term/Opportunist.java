@@ -25,6 +25,7 @@ import java.util.Optional;
 final class Opportunist implements Participant {
 
     private final Person person;
+    private final SimulatedTerm term;
     private final Service service;
     private final Building building;
     private final Pages pages;
@@ -32,6 +33,7 @@ final class Opportunist implements Participant {
 
     Opportunist(Person person, SimulatedTerm term) {
         this.person = person;
+        this.term = term;
         this.service = term.service;
         this.building = term.building;
         this.pages = new Pages(service, person);
@@ -56,6 +58,9 @@ final class Opportunist implements Participant {
                                     && own.slot().start().isBefore(service.now().plus(Duration.ofMinutes(30))))
                     .forEach(own -> send(new SeatCommand.CheckIn(own.id(), proof())));
         }
+        if (!person.friends().isEmpty() && dice.percent(30)) {
+            pages.own().forEach(own -> abandonWithFriends(own, dice));
+        }
         if (dice.percent(0.7)) {
             enterDraw(dice);
         }
@@ -74,6 +79,24 @@ final class Opportunist implements Participant {
                 (dice.percent(70) ? own.reversed().stream().findFirst() : dice.anyOf(own))
                         .ifPresent(one -> exploit(next, one, dice));
             }
+        }
+    }
+
+    /** Uses a room whose guests stay at home, leaves without checking out, and has the guests decline. */
+    private void abandonWithFriends(Reservation room, Dice dice) {
+        List<UserId> guests = room.party().confirmedGuests();
+        if (guests.isEmpty()
+                || !room.slot().contains(service.now())
+                || guests.stream().anyMatch(guest -> building.branchOf(guest).isPresent())) {
+            return;
+        }
+        if (room.status() == Reservation.Status.CONFIRMED) {
+            building.enter(person.id(), pages.seat(room.seat()).branch(), dice);
+            send(new SeatCommand.CheckIn(room.id(), proof()));
+        } else {
+            building.leave(person.id(), dice);
+            guests.forEach(guest -> service.send(
+                    term.person(guest).actor(), new PartyCommand.AnswerInvitation(room.id(), guest, false)));
         }
     }
 

@@ -108,6 +108,27 @@ class TermsPageTest {
     }
 
     @Test
+    void readersAcceptTheTranslationThatStaffHaveEntered() {
+        staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
+        alice.signIn("/staff#terms");
+        browser.fill("[name=text]", "Keep quiet.");
+        browser.press(".terms-editor summary");
+        browser.fill("[name=de]", "Bitte Ruhe.");
+        alice.check("terms-translations");
+        browser.press(".terms-editor .main");
+        browser.await(".terms-editor", "Version 1");
+
+        staff.ok("PATCH /v1/users/1", "{'role':'STUDENT'}");
+        browser.run("localStorage.setItem('dlsms.language', 'de')");
+        alice.open("/s/" + StudentAtPage.FIRST_SEAT);
+        browser.press(".desk button.main");
+        browser.await("dialog.terms", "Bitte Ruhe.");
+        browser.press("dialog.terms .main");
+        browser.awaitNo("#app[aria-busy]");
+        assertThat(staff.get("/v1/users/1").get("terms_language").getAsString()).isEqualTo("de");
+    }
+
+    @Test
     void staffPublishCorrectAndRemoveTerms() {
         staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
         alice.signIn("/staff#terms");

@@ -1,35 +1,35 @@
 /** Lets staff publish, correct and remove the terms of use. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { say } from '../../words.js';
-import { attempt, close, desk, open, show } from '../desk.js';
+import { ask, Problem } from '../../api.js';
+import { languageName, languages, say } from '../../words.js';
+import { attempt, close, open, show } from '../desk.js';
 import { field, form, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
+import { mergeDraft } from './draft.js';
 
 const textCharactersMax = 20_000;
 
+/** @typedef {Record<string, string>} Fields `text`, `url`, and a field for each language's translation, by tag */
+
 const state = {
-  /** @type {import('../../terms.js').Terms | undefined} */
+  version: 0,
+  /** @type {Fields | undefined} */
   saved: undefined,
-  draft: { text: '', url: '' },
+  /** @type {Fields} */
+  draft: {},
   /** The id of the user whose draft it is. */
   editor: /** @type {number | undefined} */ (undefined),
 };
 
-/** @param {import('../../terms.js').Terms} saved */
-function use(saved) {
-  Object.assign(state, { saved, draft: { text: saved.text, url: saved.url } });
+/** @param {import('../../terms.js').Terms} terms */
+function use({ version, text, url, translations }) {
+  const empty = Object.fromEntries(Object.keys(languages).map((tag) => [tag, '']));
+  state.version = version;
+  mergeDraft(state, { ...empty, ...translations, text, url });
 }
 
-/** Takes the saved terms, and keeps the edits that were made before a visit to another page. */
-async function read() {
-  const saved = await ask('/v1/terms');
-  const { text, url } = state.draft;
-  const isEdited = state.editor === desk.user?.id && (text !== state.saved?.text || url !== state.saved.url);
-  use(saved);
-  Object.assign(state, { editor: desk.user?.id }, isEdited && { draft: { text, url } });
-}
+const read = async () => use(await ask('/v1/terms'));
 
 /** @type {import('../desk.js').Page} */
 export const terms = {
@@ -39,17 +39,25 @@ export const terms = {
     ${loaded(() => (state.saved ? editor(state.saved) : nothing))}`,
 };
 
-/** @param {import('../../terms.js').Terms} saved */
-function editor({ version, ...saved }) {
-  const { text, url } = state.draft;
+/** @param {Fields} saved */
+function editor(saved) {
+  const { version, draft: { text, url, ...translations } } = state;
   const isEmpty = !(text + url).trim();
-  const isEdited = text !== saved.text || url !== saved.url;
+  const isEdited = Object.entries(state.draft).some(([name, each]) => each !== saved[name]);
   return html`
     <section class="card terms-editor" @input=${typed}>
       <h2>${version ? say('staff.terms-version', { version }) : say('staff.terms-none')}</h2>
       <label class="field">${say('staff.terms-text')}
         <textarea name="text" rows="12" dir="auto" maxlength=${textCharactersMax} .value=${text}></textarea></label>
       ${field(say('staff.terms-url'), 'url', url, { type: 'url', max: 500, hint: 'https://' })}
+      <details>
+        <summary>${say('field.terms_translations')} (${Object.values(translations).filter(Boolean).length})</summary>
+        <p class="small">${say('staff.terms-translations-how')}</p>
+        ${Object.entries(translations).map(([tag, each]) => html`
+          <label class="field">${languageName(tag)}
+            <textarea name=${tag} lang=${tag} rows="6" dir="auto" maxlength=${textCharactersMax} .value=${each}
+              ></textarea></label>`)}
+      </details>
       <div class="row">
         <button class="main" ?disabled=${isEmpty || !isEdited} @click=${publish}>
           ${say(version ? 'staff.terms-publish-new' : 'staff.terms-publish')}</button>
@@ -68,13 +76,26 @@ function typed(event) {
 }
 
 /** @param {object} body */
-const save = (body) => ask('/v1/terms:set', { verb: 'POST', body }).then(use, (error) => {
+const save = (body) => ask('/v1/terms:set', { verb: 'POST', body }).then((saved) => {
+  state.draft = {};
+  use(saved);
+}, (error) => {
   throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
 });
 
-const publish = () => attempt(() => save(state.draft), say('staff.terms-published'));
+/** @param {boolean} correction */
+async function saveDraft(correction) {
+  const { text, url, ...all } = state.draft;
+  const translated = Object.entries(all).filter(([, each]) => each.trim());
+  if (translated.length && !text.trim()) {
+    throw new Problem(400, { detail: say('staff.terms-text-missing') });
+  }
+  return save({ text, url, translations: translated.length ? Object.fromEntries(translated) : undefined, correction });
+}
 
-const correct = () => attempt(() => save({ ...state.draft, correction: true }), say('staff.terms-corrected'));
+const publish = () => attempt(() => saveDraft(false), say('staff.terms-published'));
+
+const correct = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
 
 const remove = () => open(() => form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
   text: say('staff.terms-remove'),
