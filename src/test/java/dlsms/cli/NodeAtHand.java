@@ -1,5 +1,6 @@
 package dlsms.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import dlsms.server.Server;
 import dlsms.server.ServerConfig;
 import dlsms.wire.library.CreateReservationRequest;
 import dlsms.wire.library.ReservationServiceGrpc;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -70,6 +72,24 @@ final class NodeAtHand implements AutoCloseable {
                 .setErr(new PrintWriter(err))
                 .execute(arguments);
         return new Said(code, out.toString(), err.toString());
+    }
+
+    /** Runs a command in its own process at a pseudo-terminal, types the answer, and returns the screen's text. */
+    String typeAtTerminal(String answer, String... words) throws IOException {
+        String command = "\"$JAVA\" -XX:TieredStopAtLevel=1 dlsms.cli.Main " + String.join(" ", words) + " --nodes "
+                + address + " --data " + data;
+        var script = new ProcessBuilder("script", "-qec", command, "/dev/null").redirectErrorStream(true);
+        script.environment()
+                .put(
+                        "JAVA",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        script.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        Process process = script.start();
+        try (var keys = process.outputWriter(UTF_8)) {
+            keys.write(answer + "\n");
+            keys.flush();
+            return new String(process.getInputStream().readAllBytes(), UTF_8);
+        }
     }
 
     URI page(String path) {

@@ -104,20 +104,21 @@ class StudentPagesTest {
         alice.check("mail-code");
         browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
         browser.fill(".messages [name=password]", "password123");
-        // The confirmation goes on to reload the overview. A switch that is pressed meanwhile must not be lost.
+        browser.press(".messages .main");
+        // A switch that is pressed while another is being saved must not be lost.
         browser.run("""
                 const { show } = await import('/student/page.js');
                 const send = window.fetch;
                 const released = new Promise(resolve => { window.release = resolve; });
                 window.fetch = async (path, how) => {
-                  if (path.includes('/overview')) {
+                  if (how?.method === 'PATCH') {
                     show();
                     await released;
                   }
                   return send(path, how);
                 };
                 """);
-        browser.press(".messages .main");
+        browser.press("#app:not([aria-busy]) .messages [name=OFFERS]");
         browser.press("#app[aria-busy] .messages [name=REMINDERS]");
         browser.run("window.release()");
         browser.awaitThat("return document.querySelector('#app:not([aria-busy]) [name=REMINDERS]')?.checked");

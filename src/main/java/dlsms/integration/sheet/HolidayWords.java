@@ -1,6 +1,6 @@
 package dlsms.integration.sheet;
 
-import com.ibm.icu.util.ULocale;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,15 +13,16 @@ final class HolidayWords {
             words("[(（\\[【]\\s*班\\s*[)）\\]】]|补班|補班|^(?!.*(?:放假|休息)).*(?:上班|工作日)|make-?up (?:work|class)"
                     + "|\\bwork(?:ing)?[ -]?days?\\b|\\barbeitstag\\b");
     static final Pattern IS_CALLED_OFF = words("^(?:cancel?led|abgesagt|entfällt|已取消)\\b|^已取消");
-    static final Pattern IS_CLOSED = words(
-            "\\b(?:closed|closure|shutdown|geschlossen|(?:weihnachts|betriebs)?schlie(?:ß|ss)(?:tage?|ung|zeit)"
-                    + "|betriebs(?:ferien|ruhe)|fermée?|fermeture|cerrad[oa]|cierre)\\b|闭馆|休馆|放假|[(（\\[【]\\s*休\\s*[)）\\]】]");
+    static final Pattern IS_CLOSED =
+            words("\\b(?:closed|closure|shutdown|geschlossen|(?:weihnachts|betriebs)?schlie(?:ß|ss)(?:tage?|ung|zeit)"
+                    + "|betriebs(?:ferien|ruhe)|fermée?|fermeture|cerrad[oa]|cierre)\\b|闭馆|休馆|放假"
+                    + "|[(（\\[【]\\s*休\\s*[)）\\]】]");
 
     /** Matches titles that give other opening hours, or deny a closure. */
     static final Pattern OTHER_HOURS =
             words("\\b(?:(?:extended|reduced|short|shortened|limited|special|holiday|regular|normal|opening) hours"
-                    + "|\\w*öffnungszeit\\w*|(?:not|nicht) (?:closed|geschlossen)|no closure|keine schließung|half[ -]day|halbtag\\w*"
-                    + "|early clos\\w+|clos\\w+ early)\\b|半天|提前闭馆|延长开放|不闭馆|不放假");
+                    + "|\\w*öffnungszeit\\w*|(?:not|nicht) (?:closed|geschlossen)|no closure|keine schließung"
+                    + "|half[ -]day|halbtag\\w*|early clos\\w+|clos\\w+ early)\\b|半天|提前闭馆|延长开放|不闭馆|不放假");
 
     static final Pattern TIMES_OF_DAY =
             words("\\b(?:afternoon|morning|noon|(?:vor|nach)mittags?|\\d{1,2}(?::\\d\\d|\\s?(?:am|pm|uhr)))\\b|[上下]午");
@@ -30,9 +31,10 @@ final class HolidayWords {
             words("\\b(?:open|opens|reopens|offen|offenen|geöffnet|ouverte?|abiert[oa])\\b|(?<!不)(?:开放|开馆)");
 
     /** Matches titles that name something that can be closed while the library is open, and don't name the library. */
-    static final Pattern FACILITY_CLOSED = words("^(?!.*(?:library closed|bibliothek geschlossen|闭馆)).*"
-            + "\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor|desk|lift|elevator|entrance|offices?|road|parking|schools?"
-            + "|registration|applications?|\\w*raum|\\w*saal|etage|aufzug|eingang|theke|schulen?)\\b");
+    static final Pattern FACILITY_CLOSED =
+            words("^(?!.*(?:library closed|bibliothek geschlossen|闭馆)).*\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor"
+                    + "|desk|lift|elevator|entrance|offices?|road|parking|schools?|registration|applications?|\\w*raum"
+                    + "|\\w*saal|etage|aufzug|eingang|theke|schulen?)\\b");
 
     static final Pattern IS_REGIONAL =
             words("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) holiday|\\b(?:only|nur) in\\b|\\bonly\\W*$"
@@ -42,8 +44,8 @@ final class HolidayWords {
     static final Pattern REGION = words("^(?:public |gesetzlicher )?(?:holiday|feiertag) in:? (?:the )?([^\\n.]+)");
 
     /** Matches a description that begins with a list of names, such as "Bavaria, Saxony. The day of …". */
-    static final Pattern LISTS_REGIONS = words(
-            "^(?!(?:\\w+ )?(?:holiday|feiertag))(?-i:(?:\\p{Lu}[^\\s.,]*+,? (?:and )?)*+\\p{Lu}[^\\s.,]{3,}+)\\. \\S");
+    static final Pattern LISTS_REGIONS = words("^(?!(?:\\w+ )?(?:holiday|feiertag))"
+            + "(?-i:(?:\\p{Lu}[^\\s.,]*+,? (?:and )?)*+\\p{Lu}[^\\s.,]{3,}+)\\. \\S");
 
     /** Matches a remark in brackets, or after a dash. */
     static final Pattern REMARK = words("(?:[(（\\[【]|\\s[-–]\\s)([^()（）\\[\\]【】]*+)[)）\\]】]?");
@@ -54,55 +56,54 @@ final class HolidayWords {
                     + "|gesetzlicher|feiertag|bundesweit|nationwide|first|second|\\d(?:st|nd)|[第天休假期\\W\\d])*+");
 
     /** Matches the names of countries, except those that calendars list as regions of the United States. */
-    static final Pattern COUNTRIES = words(Stream.of(ULocale.getISOCountries())
+    static final Pattern COUNTRIES = words(Stream.of(Locale.getISOCountries())
             .filter(code -> !Set.of("GE", "PR", "GU", "VI", "AS", "MP").contains(code))
-            .map(code -> new ULocale("und_" + code))
-            .flatMap(country -> Stream.of(ULocale.ENGLISH, ULocale.GERMAN).map(country::getDisplayCountry))
-            .map(Pattern::quote)
-            .collect(Collectors.joining("|")));
+            .map(code -> Pattern.quote(Locale.of("", code).getDisplayCountry(Locale.ENGLISH)))
+            .collect(Collectors.joining("|", "", "|Deutschland|Österreich")));
 
     /** Matches a text that denies a holiday, or calls it uncertain. */
-    static final Pattern IS_NO_HOLIDAY = words(
-            "\\b(?:not|no|non|kein|nicht)[ -](?:\\w+ ){0,2}(?:holiday|feiertag)|\\b(?:optional|restricted) holiday|非法定");
+    static final Pattern IS_NO_HOLIDAY = words("\\b(?:not|no|non|kein|nicht)[ -](?:\\w+ ){0,2}(?:holiday|feiertag)"
+            + "|\\b(?:optional|restricted) holiday|非法定");
 
     /** Matches the descriptions and categories that calendars give to public holidays. */
-    static final Pattern IS_HOLIDAY = words(
-            "^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holidays?|feiertage?)\\b|法定节假日|公共假[日期]");
+    static final Pattern IS_HOLIDAY =
+            words("^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holidays?|feiertage?)\\b"
+                    + "|法定节假日|公共假[日期]");
 
     /** Matches the names of calendars that list only public holidays or closures. */
-    static final Pattern HOLIDAY_CALENDAR = words(
-            "^(?!.*(?:school|schul|ferien|observance|academic|event|term))"
-                    + ".*(?:holiday|feiertag|closure|schließ|fériés|festivos|feriados|festività|feestdagen|święta|helgdagar|节假日|假期|祝日|공휴일)");
+    static final Pattern HOLIDAY_CALENDAR =
+            words("^(?!.*(?:school|schul|ferien|observance|academic|event|term)).*(?:holiday|feiertag|closure|schließ"
+                    + "|fériés|festivos|feriados|festività|feestdagen|święta|helgdagar|节假日|假期|祝日|공휴일)");
 
     /** Matches the titles of common public holidays. */
-    static final Pattern HOLIDAYS = words(
-            "(?:\\b(?:day|holidays?|new year|christmas|good friday|(?:easter|whit) (?:sun|mon)day|easter|pentecost"
-                    + "|thanksgiving|juneteenth|birthday|(?:spring|dragon boat|mid-autumn) festival|neujahr(?:stag)?|karfreitag"
-                    + "|(?:oster|pfingst)(?:sonn|mon)tag|ostern|pfingsten|(?<!mariä )himmelfahrt|tag der (?:arbeit|deutschen einheit)|(?:1\\.|erster) mai"
-                    + "|weihnacht(?:en|stag)|\\w*feiertag|stephanstag|jour de l.an|pâques|pentecôte|ascension|assomption|toussaint|noël"
-                    + "|fête (?:du travail|nationale)|año nuevo|viernes santo|navidad)|元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?)"
-                    + "(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
+    static final Pattern HOLIDAYS =
+            words("(?:\\b(?:day|holidays?|new year|christmas|good friday|(?:easter|whit) (?:sun|mon)day|easter"
+                    + "|pentecost|thanksgiving|juneteenth|birthday|(?:spring|dragon boat|mid-autumn) festival"
+                    + "|neujahr(?:stag)?|karfreitag|(?:oster|pfingst)(?:sonn|mon)tag|ostern|pfingsten"
+                    + "|(?<!mariä )himmelfahrt|tag der (?:arbeit|deutschen einheit)|(?:1\\.|erster) mai"
+                    + "|weihnacht(?:en|stag)|\\w*feiertag|stephanstag|jour de l.an|pâques|pentecôte|ascension"
+                    + "|assomption|toussaint|noël|fête (?:du travail|nationale)|año nuevo|viernes santo|navidad)"
+                    + "|元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?)(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
     /** Matches observance descriptions, including Google's localized instructions for hiding observances. */
     static final Pattern IS_OBSERVANCE =
             words("^(?:observance|gedenktag|season)\\b|to hide observances|google (?:calendar|kalender|日历)|节气|纪念日");
 
-    static final Pattern OBSERVANCES = words(
-            "valentine|(?:mother|father|parent|grandparent|teacher|women|children|april fool)(?:s|'s|’s|s'|s’) day"
-                    + "|halloween|^world .* day|^international (?!workers|labou?r).* day"
-                    + "|groundhog|earth day|tax day|flag day|daylight saving|clocks? (?:go|change)|(?:first|1st) day of"
-                    + " (?:spring|summer|autumn|fall|winter)|solstice|equinox|muttertag|^vatertag$"
-                    + "|valentinstag|nikolaus"
-                    + "|volkstrauertag|totensonntag|advent\\b|zeitumstellung|sommerzeit|winterzeit"
-                    + "|(?:frühlings|sommer|herbst|winter)(?:anfang|beginn)|情人节|母亲节|父亲节|教师节|植树节|愚人节|万圣节|平安夜"
-                    + "|元宵节|七夕|重阳节|腊八|小年|小寒|大寒|立春|雨水|惊蛰|春分|谷雨|立夏|小满|芒种|夏至|小暑|大暑|立秋|处暑|白露|秋分"
-                    + "|寒露|霜降|立冬|小雪|大雪|冬至");
+    static final Pattern OBSERVANCES =
+            words("valentine|(?:mother|father|parent|grandparent|teacher|women|children|april fool)(?:s|'s|’s|s'"
+                    + "|s’) day|halloween|^world .* day|^international (?!workers|labou?r).* day|groundhog|earth day"
+                    + "|tax day|flag day|daylight saving|clocks? (?:go|change)|(?:first|1st) day of (?:spring|summer"
+                    + "|autumn|fall|winter)|solstice|equinox|muttertag|^vatertag$|valentinstag|nikolaus|volkstrauertag"
+                    + "|totensonntag|advent\\b|zeitumstellung|sommerzeit|winterzeit|(?:frühlings|sommer|herbst"
+                    + "|winter)(?:anfang|beginn)|情人节|母亲节|父亲节|教师节|植树节|愚人节|万圣节|平安夜"
+                    + "|元宵节|七夕|重阳节|腊八|小年|小寒|大寒|立春|雨水|惊蛰|春分|谷雨|立夏"
+                    + "|小满|芒种|夏至|小暑|大暑|立秋|处暑|白露|秋分|寒露|霜降|立冬|小雪|大雪|冬至");
 
-    static final Pattern TERMS = words(
-            "\\b(?:begins?|\\w*beginn|starts?|ends|deadline|\\w*frist|registration|rückmelde\\w*|rückmeldung|exams?"
-                    + "|prüfungen|klausur\\w*|vorlesungs\\w+|lectures?|classes|semester\\w*|orientation|commencement|graduation"
-                    + "|break|recess|vacation|\\w*ferien|school holidays?"
-                    + "|(?:study|reading|careers?|visit|sports|training|info\\w*|move-in|welcome|last|first) day)\\b|注册|报到|开学|考试|选课");
+    static final Pattern TERMS =
+            words("\\b(?:begins?|\\w*beginn|starts?|ends|deadline|\\w*frist|registration|rückmelde\\w*|rückmeldung"
+                    + "|exams?|prüfungen|klausur\\w*|vorlesungs\\w+|lectures?|classes|semester\\w*|orientation"
+                    + "|commencement|graduation|break|recess|vacation|\\w*ferien|school holidays?|(?:study|reading"
+                    + "|careers?|visit|sports|training|info\\w*|move-in|welcome|last|first) day)\\b|注册|报到|开学|考试|选课");
 
     private HolidayWords() {}
 

@@ -3,6 +3,7 @@ package dlsms.core.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.rules.Library;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Level;
@@ -13,7 +14,9 @@ import dlsms.wire.command.Standing;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,5 +91,20 @@ class ProfileTest {
         assertThat(ProfileField.EMAIL.problem("jörg.groß@bücher.example")).isEmpty();
         assertThat(Stream.of("ann", "a@b, c@d", "Ann <ann@uni.example>", "a@b\nBcc: c@d"))
                 .allSatisfy(text -> assertThat(ProfileField.EMAIL.problem(text)).isPresent());
+    }
+
+    @Test
+    void languageFieldsNeedLevelFour() {
+        var details = new TreeMap<>(Map.of(LibraryDetail.DEFAULT_LANGUAGE, "de"));
+        var change = new PlaceDetails.Change(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
+
+        assertThat(List.<SeatCommand>of(
+                        new SeatCommand.ChooseMessages(ANN, new TreeMap<>(), false, Optional.of("de")),
+                        new SeatCommand.ChangePlace(Scope.ALL, change),
+                        new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
+                        new PrivacyCommand.AcceptTerms(1, "de")))
+                .extracting(SeatCommand::since)
+                .containsOnly(Level.FOUR);
     }
 }

@@ -19,6 +19,7 @@ import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
@@ -78,6 +79,9 @@ class CommandCodecTest {
                                                     new Picture.File("ab", 2, 4, 3),
                                                     new Picture.Content("image/png", ByteBuffer.wrap(new byte[2])))),
                                             new TreeMap<>(Map.of("de", "Hell")))),
+                            new SeatCommand.ChooseMessages(USER, new TreeMap<>(), false, Optional.of("pt-BR")),
+                            new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
+                            new PrivacyCommand.AcceptTerms(1, "de"),
                             new SeatCommand.SetRetention(-1)))
             .toList();
 

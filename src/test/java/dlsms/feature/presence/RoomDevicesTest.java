@@ -140,7 +140,7 @@ class RoomDevicesTest {
         assertThat(fetch(plain).body()).isEqualTo(before);
 
         forward(1);
-        lane.staff(hers + ":checkOut", "{}");
+        lane.by(ALICE, hers + ":end", "{}");
         assertThat(events(plain).getFirst().getSequence().getValue()).isGreaterThan(sequence);
     }
 

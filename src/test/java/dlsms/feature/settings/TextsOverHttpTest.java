@@ -112,7 +112,8 @@ class TextsOverHttpTest extends OnOneNode {
     void polishFileAsWeblateSavesItIsAccepted() {
         String file = """
             {"language": {"name": "Polski", "direction": "ltr", "formats": "pl-PL"}, "student":
-             {"span.days_one": "{{count}} dzień", "span.days_few": "{{count}} dni", "span.days_many": "{{count}} dni"}}""";
+             {"span.days_one": "{{count}} dzień",
+             "span.days_few": "{{count}} dni", "span.days_many": "{{count}} dni"}}""";
 
         assertThat(upload("pl", file)).doesNotContain("BAD_VALUE");
         assertThat(page("/texts/pl/student.js")).contains("dzień");

@@ -165,7 +165,8 @@ class LanguageFilesTest {
     void everyEnglishTextWithANumberHasPluralForms() {
         var number =
                 Pattern.compile("\\{\\{count}}|}}-(minute|hour|day)|}} (free |more )?(people|matches|entries|(seat|room"
-                        + "|place|area|second|minute|hour|day|week|month|year|character|digit|guest|user|account|preference|server"
+                        + "|place|area|second|minute|hour|day|week|month|year"
+                        + "|character|digit|guest|user|account|preference|server"
                         + "|key|row|column|line|text|reservation|ticket|time)s)\\b");
 
         assertThat(Translations.english().values())

@@ -1,0 +1,46 @@
+package dlsms.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HolidaysCommandTest {
+
+    @TempDir
+    private Path folder;
+
+    private String calendar(int daysAhead, String title) throws IOException {
+        String date = LocalDate.now(ZoneOffset.UTC).plusDays(daysAhead).format(DateTimeFormatter.BASIC_ISO_DATE);
+        String text = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART;VALUE=DATE:%s\nSUMMARY:%s\nEND:VEVENT\nEND:VCALENDAR\n";
+        return Files.writeString(folder.resolve(date + ".ics"), text.formatted(date, title))
+                .toString();
+    }
+
+    @Test
+    void asksAtATerminalButNotInAScript() throws IOException {
+        try (var node = new NodeAtHand(folder, Map.of())) {
+            String first = calendar(100, "May Day");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> node.type("hours", "holidays", first).code() == 0);
+            String second = calendar(101, "Founders Day");
+
+            assertThat(node.typeAtTerminal("no", "hours", "holidays", second))
+                    .contains("Founders Day", "Close the library on 1 day?");
+            assertThat(node.type("hours", "list", "--json").out())
+                    .contains("May Day")
+                    .doesNotContain("Founders Day");
+            node.typeAtTerminal("yes", "hours", "holidays", second);
+            assertThat(node.type("hours", "list", "--json").out()).contains("Founders Day");
+        }
+    }
+}
