@@ -6,7 +6,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { day, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { capacity, figure } from '../cluster/capacity.js';
+import { capacity, figure, share } from '../cluster/capacity.js';
 import { attempt, close, desk, look, open, show } from '../desk.js';
 import { fields, form, save, select } from '../parts.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
@@ -64,9 +64,6 @@ const missing = () => html`
   <section class="card"><h2>${say('ends.missing')}</h2>
     <p>${say('ends.missing-how')}</p>
     <div class="row"><button id="compare" @click=${compare}>${say('ends.compare')}</button></div></section>`;
-
-/** @param {number} [used] @param {number} [max] */
-const share = (used, max = 0) => ({ count: figure(used), max: figure(max), quantity: max });
 
 /** @param {AccountEnds} known */
 const room = (known) => html`

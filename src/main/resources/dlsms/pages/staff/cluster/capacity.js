@@ -18,6 +18,12 @@ export const capacity = {
 /** @param {number | undefined} value */
 export const figure = (value) => (value ?? 0).toLocaleString(locale);
 
+/**
+ * Returns the values for a text such as “5 of 100 seats”.
+ * @param {number} [used] @param {number} [max]
+ */
+export const share = (used, max = 0) => ({ count: figure(used), max: figure(max), quantity: max });
+
 export function refreshCapacity() {
   if (may('administer') && Date.now() - capacity.askedAt > everyMillis) {
     capacity.askedAt = Date.now();
