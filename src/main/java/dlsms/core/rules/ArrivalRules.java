@@ -106,7 +106,7 @@ final class ArrivalRules {
             List<SeatEvent> effects = new ArrayList<>();
             if (counts) {
                 effects.addAll(enteredEarlier(context, command, latest.get(), done));
-                effects.addAll(RemovedGuests.passed(context, command.user(), passage, List.of(), done));
+                effects.addAll(RemovedGuests.passed(context, command.user(), passage, Stream.empty(), done));
             }
             return new Decision(
                     effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changed(effects)),
@@ -140,7 +140,8 @@ final class ArrivalRules {
                         .toList();
         events.add(SeatEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
         events.addAll(effects);
-        events.addAll(RemovedGuests.passed(context, command.user(), passage, known, done));
+        Stream<Reservation> unchanged = known.stream().filter(each -> !isChanged(each, effects));
+        events.addAll(RemovedGuests.passed(context, command.user(), passage, unchanged, done));
         return new Decision(new Outcome.ReservedSeveral(changed(effects)), List.copyOf(events));
     }
 
@@ -241,6 +242,13 @@ final class ArrivalRules {
                 .filter(each -> place.has(context.seatOf(each)))
                 .forEach(each -> known.put(each.id(), each));
         return List.copyOf(known.values());
+    }
+
+    private static boolean isChanged(Reservation reservation, List<SeatEvent> events) {
+        return events.stream()
+                .flatMap(event -> event.changed().stream())
+                .anyMatch(changed ->
+                        changed.record() instanceof Reservation one && one.id().equals(reservation.id()));
     }
 
     private static List<Reservation> changed(List<SeatEvent> events) {

@@ -141,7 +141,7 @@ final class PartyPresence {
         return isHosts ? RemovedGuests.afterHostLeft(empty, last) : empty;
     }
 
-    static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
+    private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
         String branch = context.seatOf(room).branch();
         return members.stream()
                 .flatMap(member -> passage(context, member).stream())

@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Guest;
 import dlsms.core.seat.GuestRemoval;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
@@ -8,6 +7,8 @@ import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,25 +21,35 @@ final class RemovedGuests {
 
     private RemovedGuests() {}
 
-    /** Returns the event that records the removal of confirmed guests from a room in use, unless the host did it. */
+    /** Returns the event that records the removal of confirmed guests from a room in use. */
     static Optional<SeatEvent> removed(RuleContext context, Reservation before, Reservation room) {
         List<UserId> removed = before.party().confirmedGuests().stream()
                 .filter(guest -> !room.party().isConfirmedBy(guest))
                 .toList();
-        if (removed.isEmpty() || context.actor().user().equals(room.user())) {
+        if (removed.isEmpty()) {
             return Optional.empty();
         }
         var removal = new GuestRemoval(
                 context.now(),
-                room.party().guestRemoval().flatMap(GuestRemoval::guestPresentUntil),
-                room.isAway() ? exit(context, room, room.user()) : Optional.empty());
-        for (UserId guest : removed) {
-            Optional<Instant> until = PartyPresence.isSeen(context, before, guest)
-                    ? Optional.of(context.now())
-                    : exit(context, room, guest);
-            removal = until.map(removal::withGuestPresent).orElse(removal);
-        }
-        return PartyPresence.changed(room, with(room, removal));
+                Stream.concat(
+                                room.party().guestRemoval().flatMap(GuestRemoval::guestPresentUntil).stream(),
+                                removed.stream().flatMap(guest -> presentUntil(context, before, guest).stream()))
+                        .max(Comparator.naturalOrder()),
+                Optional.empty());
+        return PartyPresence.changed(
+                room, with(room, room.isAway() ? withLatestOfHost(context, room, removal) : removal));
+    }
+
+    private static Optional<Instant> presentUntil(RuleContext context, Reservation room, UserId guest) {
+        // An erased account has no passages, so the host gets the benefit of the doubt.
+        return PartyPresence.isSeen(context, room, guest)
+                        || context.state().accounts().orErased(guest).isErased()
+                ? Optional.of(context.now())
+                : PartyPresence.passage(context, guest)
+                        .filter(passage -> !passage.entered()
+                                && isHere(context, room, passage)
+                                && isInStay(context, room, passage))
+                        .map(Passage::time);
     }
 
     /** Returns the reservation after the host's exit has begun a break. */
@@ -51,71 +62,85 @@ final class RemovedGuests {
 
     /** Returns whether the passages so far show that the host left the room to a removed guest. */
     static boolean excusesHost(RuleContext context, Reservation room) {
-        return known(context, room).filter(GuestRemoval::excusesHost).isPresent();
+        return room.party()
+                .guestRemoval()
+                .filter(removal -> withLatestOfHost(context, room, removal).excusesHost())
+                .isPresent();
     }
 
-    /** Returns the events that follow from a passage that a gate reports after a guest's removal. */
+    /**
+     * Returns the events that follow from a passage that a gate reports after a guest's removal.
+     *
+     * @param own the user's reservations that the passage has not changed otherwise
+     */
     static List<SeatEvent> passed(
-            RuleContext context, UserId user, Passage passage, List<Reservation> own, DoneSoFar done) {
+            RuleContext context, UserId user, Passage passage, Stream<Reservation> own, DoneSoFar done) {
         if (!context.has(Behaviour.PARTY_PRESENCE)) {
             return List.of();
         }
-        // The host's exit from a room in use begins a break; see afterHostLeft.
         Stream<Reservation> rooms = passage.entered()
                 ? context.state().parties().declinedBy(user)
-                : own.stream()
-                        .filter(room ->
-                                room.user().equals(user) && !room.status().isOpen());
-        return rooms.flatMap(room -> passed(context, room, user, passage, done).stream())
-                .toList();
-    }
-
-    private static Optional<SeatEvent> passed(
-            RuleContext context, Reservation room, UserId user, Passage passage, DoneSoFar done) {
-        return room.party().guestRemoval().flatMap(stored -> {
-            if (room.status().isOpen()) {
-                return PartyPresence.changed(room, with(room, after(context, room, stored, user, passage)));
+                : own.filter(room -> room.user().equals(user)
+                        && (room.isAway() || !room.status().isOpen()));
+        List<SeatEvent> events = new ArrayList<>();
+        for (Reservation room : rooms.filter(
+                        each -> each.party().guestRemoval().isPresent() && isHere(context, each, passage))
+                .toList()) {
+            GuestRemoval stored = room.party().guestRemoval().orElseThrow();
+            Reservation after = with(
+                    room,
+                    passage.entered()
+                            ? withEntry(context, stored, user, passage)
+                            : withHostGone(context, room, stored, passage));
+            if (context.state().reservation(room.id()).isPresent()) {
+                PartyPresence.changed(room, after).ifPresent(events::add);
             }
-            GuestRemoval before = known(context, room).orElseThrow();
-            boolean isNewlyExcused = !before.excusesHost()
-                    && after(context, room, before, user, passage).excusesHost();
-            return isNewlyExcused ? NoShowRules.forgiven(context, room, done) : Optional.empty();
-        });
-    }
-
-    /** Adds the latest passages of the host and of those who have declined to what the room has recorded. */
-    private static Optional<GuestRemoval> known(RuleContext context, Reservation room) {
-        return room.party().guestRemoval().map(stored -> {
-            GuestRemoval known = stored;
-            for (UserId user : Stream.concat(
-                            Stream.of(room.user()),
-                            room.party().guests().stream()
-                                    .filter(Guest::hasDeclined)
-                                    .map(Guest::user))
-                    .toList()) {
-                Optional<Passage> latest = PartyPresence.passage(context, user);
-                if (latest.isPresent()) {
-                    known = after(context, room, known, user, latest.get());
-                }
+            if (!room.status().isOpen() && !excusesHost(context, room) && excusesHost(context, after)) {
+                NoShowRules.forgiven(context, room, done).ifPresent(events::add);
             }
-            return known;
-        });
+        }
+        return events;
     }
 
-    private static GuestRemoval after(
-            RuleContext context, Reservation room, GuestRemoval removal, UserId user, Passage passage) {
-        String branch = context.seatOf(room).branch();
-        if (!passage.branch().equals(branch) || !passage.time().isBefore(removal.time())) {
+    /** Adds a guest's entry. The guest counts as present until the removal, or until a known later exit. */
+    private static GuestRemoval withEntry(RuleContext context, GuestRemoval removal, UserId guest, Passage entry) {
+        if (!entry.time().isBefore(removal.time()) || !entry.showsPresence(entry.branch(), removal.time())) {
             return removal;
         }
-        if (user.equals(room.user())) {
-            return passage.entered() ? removal : removal.withHostLeft(Optional.of(passage.time()));
-        }
-        return passage.showsPresence(branch, removal.time()) ? removal.withGuestPresent(removal.time()) : removal;
+        return removal.withGuestPresent(PartyPresence.passage(context, guest)
+                .filter(latest -> !latest.entered() && latest.isNewerThan(entry))
+                .map(Passage::time)
+                .filter(removal.time()::isAfter)
+                .orElse(removal.time()));
     }
 
-    private static Optional<Instant> exit(RuleContext context, Reservation room, UserId member) {
-        return PartyPresence.lastExit(context, room, List.of(member));
+    private static GuestRemoval withLatestOfHost(RuleContext context, Reservation room, GuestRemoval removal) {
+        return PartyPresence.passage(context, room.user())
+                .map(latest -> withHostGone(context, room, removal, latest))
+                .orElse(removal);
+    }
+
+    /** Adds a passage of the host, if it shows that they had left before the removal. */
+    private static GuestRemoval withHostGone(
+            RuleContext context, Reservation room, GuestRemoval removal, Passage passage) {
+        boolean isGone = isHere(context, room, passage)
+                ? !passage.entered()
+                : removal.hostLeft().isEmpty();
+        return isGone && isInStay(context, room, passage) && passage.time().isBefore(removal.time())
+                ? removal.withHostLeft(Optional.of(passage.time()))
+                : removal;
+    }
+
+    private static boolean isHere(RuleContext context, Reservation room, Passage passage) {
+        return passage.branch().equals(context.seatOf(room).branch());
+    }
+
+    /** A gate that was offline can check in a user who has already left, so the start counts too. */
+    private static boolean isInStay(RuleContext context, Reservation room, Passage passage) {
+        return passage.time().isAfter(room.staySlot().start())
+                || ArrivalRules.checkInOfStay(context, room)
+                        .filter(passage.time()::isAfter)
+                        .isPresent();
     }
 
     private static Reservation with(Reservation room, GuestRemoval removal) {

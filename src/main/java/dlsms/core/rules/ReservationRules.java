@@ -159,10 +159,13 @@ final class ReservationRules {
                 return comeBack(context, found, command.proof());
             }
             if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
-                List<SeatEvent> joined =
-                        PartyPresence.joined(context, found, PartyPresence.checkingIn(context, found)).stream()
-                                .toList();
-                return new Decision(new Outcome.CheckedIn(found), joined);
+                boolean isProven = ProofRules.refused(context, found, ProofRules.proof(context, found, command.proof()))
+                        .isEmpty();
+                Optional<SeatEvent> joined = isProven
+                        ? PartyPresence.joined(context, found, PartyPresence.checkingIn(context, found))
+                        : Optional.empty();
+                return new Decision(
+                        new Outcome.CheckedIn(found), joined.stream().toList());
             }
             return found.status() == Status.CONFIRMED
                     ? checkIn(context, found, command.proof())

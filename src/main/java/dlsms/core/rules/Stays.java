@@ -30,7 +30,7 @@ final class Stays {
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
         return with(
                 context,
-                next.with(ReservationDetails.movedFrom(old)
+                next.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutExcuse())
                         .withSource(Optional.of(ImportSource.MOVED).filter(any -> staysExempt))
                         .withNoCheckIn(staysExempt || next.details().noCheckIn())
                         .withInterrupted(staysInterrupted(context, old, next.slot()))),

@@ -184,14 +184,6 @@ public record Party(
                 Optional.of(removal));
     }
 
-    /** Returns a copy that knows of no break. */
-    Party afterBreak() {
-        return guestRemoval
-                .map(removal -> with(removal.withHostLeft(Optional.empty())))
-                .orElse(this)
-                .withGuestLeftLast(false);
-    }
-
     /** Returns a copy in which no pending deadline is before {@code earliest}. */
     public Party withDeadlinesFrom(Instant earliest) {
         UnaryOperator<Instant> postponed = deadline -> deadline.isBefore(earliest) ? earliest : deadline;

@@ -162,14 +162,18 @@ public record Reservation(
 
     /** Returns a copy in which the user has returned from a break or a reported absence. */
     public Reservation cameBack() {
-        Reservation there = withCheckInDeadline(Optional.empty());
-        ReservationDetails back =
-                party().guestLeftLast() || party().guestRemoval().isPresent()
-                        ? details.with(party().afterBreak())
-                        : details;
-        return there.with(details.report()
-                .map(report -> back.with(new ReservationDetails.EmptyReport(report.time(), false)))
-                .orElse(back));
+        Reservation there = withCheckInDeadline(Optional.empty()).withoutExcuse();
+        return details.report()
+                .map(report -> there.with(there.details.with(new ReservationDetails.EmptyReport(report.time(), false))))
+                .orElse(there);
+    }
+
+    /** Returns a copy without what excused the host for a break that is over. */
+    public Reservation withoutExcuse() {
+        return party().guestRemoval()
+                .map(removal -> with(details.with(party().with(removal.withHostLeft(Optional.empty())))))
+                .orElse(this)
+                .withGuestLeftLast(false);
     }
 
     /**

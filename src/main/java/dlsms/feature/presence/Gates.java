@@ -115,6 +115,9 @@ public final class Gates {
     private static boolean isGuest(SeatState state, User user, Instant time) {
         return state.parties().confirmedBy(user.id()).findAny().isPresent()
                 || state.parties().attendedBy(user.id()).findAny().isPresent()
+                || state.parties()
+                        .declinedBy(user.id())
+                        .anyMatch(room -> room.party().guestRemoval().isPresent())
                 || user.standing().history().missedMeetingsAt(time).findAny().isPresent();
     }
 

@@ -4,10 +4,14 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Proof;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -152,10 +156,63 @@ class PartyChangesTest {
         campus.waitsUntil("10:45");
         assertThat(ann.standing().pausedUntil()).isPresent();
 
-        campus.passes(isGuestFirst ? ben : ann, isGuestFirst, isGuestFirst ? "08:01" : "10:00");
-        campus.passes(isGuestFirst ? ann : ben, !isGuestFirst, isGuestFirst ? "10:00" : "08:01");
+        if (isGuestFirst) {
+            campus.passes(ben, true, "08:01");
+            campus.passes(ben, false, "10:11");
+            campus.passes(ann, false, "10:00");
+        } else {
+            campus.passes(ann, false, "10:00");
+            passes(ann, true, "10:50");
+            campus.passes(ben, true, "08:01");
+        }
 
         assertReleasedWithoutPenalty();
+    }
+
+    @Test
+    void guestWhoNeverConfirmedOrHadLeftLongBeforeExcusesNobody() {
+        accepted(ann.does(new PartyCommand.ChangeParty(
+                room.id(),
+                new PartyWish(3, List.of(Guest.invited(ben.id(), false), Guest.invited(campus.cem.id(), false))))));
+        accepted(campus.cem.declines(room));
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        passes(campus.cem, true, "08:01");
+        passes(ben, false, "08:30");
+        passes(ann, false, "10:00");
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+        campus.passes(ben, true, "08:05");
+        campus.waitsUntil("11:00");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
+    void guestWhoChecksInWithoutTheRequiredProofDoesNotKeepTheRoomInUse() {
+        campus.sets("{presence: 'code', away_minutes: 30}");
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        accepted(ben.does(new SeatCommand.CheckIn(room.id(), Optional.empty())));
+
+        passes(ann, false, "10:00");
+
+        assertThat(current().isAway()).isTrue();
+    }
+
+    @Test
+    void excuseDoesNotOutlastACheckOutAndItsUndo() {
+        accepted(ben.confirms(room));
+        hostLeavesGuestInside();
+        campus.waitsUntil("10:05");
+        accepted(ben.declines(room));
+        accepted(ann.undoes(accepted(ann.checksOut(room))));
+        passes(ann, true, "10:10");
+        campus.waitsUntil("10:20");
+        accepted(ann.stepsAway(current()));
+        campus.waitsUntil("11:00");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
     }
 
     @Test

@@ -45,9 +45,13 @@ class GatesTest {
     }
 
     private String pass(String direction, Instant time) {
+        return pass("04A1", direction, time);
+    }
+
+    private String pass(String card, String direction, Instant time) {
         return said(lane.anybody(
                 "/v1/passages",
-                "{'key':'%s','card':'04A1','direction':'%s','time':'%s'}".formatted(key, direction, time)));
+                "{'key':'%s','card':'%s','direction':'%s','time':'%s'}".formatted(key, card, direction, time)));
     }
 
     private Instant now() {
@@ -107,6 +111,26 @@ class GatesTest {
         lane.after(60, hers, "NO_SHOW");
         assertThat(pass("IN", entered)).isEqualTo("CHECKED_IN");
         assertThat(said(lane.reserve(BOB, seat, Duration.ZERO, ""))).isEqualTo("SEAT_TAKEN");
+    }
+
+    @Test
+    void lateEntryReportOfAGuestWhoHasDeclinedRemovesTheHostsPenalty() {
+        lane.rules("'presence':'none','away_minutes':30,'late_return_counts':true,'no_shows_max':1");
+        lane.setCard(BOB, "B2");
+        int room = lane.seat("'area':'A','features':['group_room'],'people':4");
+        String meeting = LaneLibrary.path(lane.reserve(ALICE, room, Duration.ZERO, ",'guests':['S2021002']"));
+        lane.by(BOB, meeting + ":answer", "{'accept':true}");
+        Instant guestEntered = now();
+        pass("IN", now());
+        assertThat(pass("OUT", now())).isEqualTo("BREAK_STARTED");
+        lane.by(BOB, meeting + ":answer", "{'accept':false}");
+        pass("B2", "IN", now());
+        lane.after(31, meeting, "COMPLETED");
+        assertThat(said(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("PAUSED");
+
+        pass("B2", "IN", guestEntered);
+
+        assertThat(said(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("CONFIRMED");
     }
 
     @Test
