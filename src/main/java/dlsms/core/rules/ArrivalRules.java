@@ -204,15 +204,14 @@ final class ArrivalRules {
     /** Returns the meetings for which a gate shows the presence of a guest, including recently completed ones. */
     private static Stream<Reservation> gateMeetings(RuleContext context, UserId guest) {
         Parties parties = context.state().parties();
-        return context.has(Behaviour.PARTY_PRESENCE) && !GuestChecks.isBlocked(context, guest)
-                ? Stream.concat(parties.confirmedBy(guest), parties.attendedBy(guest))
+        return context.has(Behaviour.PARTY_PRESENCE)
+                ? Stream.concat(scanMeetings(context, guest), parties.attendedBy(guest))
                 : Stream.empty();
     }
 
-    /** Returns the released meetings whose no-show a guest's arrival can withdraw. */
+    /** Returns the released meetings whose no-show a guest's arrival can withdraw, also after a later block. */
     private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
-                .filter(user -> !user.standing().blocked())
                 .flatMap(user -> user.standing().history().missedMeetingsAt(arrival))
                 .flatMap(id -> reservations.find(context, id).stream())
                 .filter(room -> room.status() == Status.NO_SHOW);

@@ -89,7 +89,8 @@ final class FollowUps {
                     .flatMap(room -> PartyPresence.reportedEmpty(context, room))
                     .ifPresent(this::apply);
         } else if (!before.party().confirmedGuests().equals(after.party().confirmedGuests())) {
-            inUse(after)
+            context.state()
+                    .reservation(after.id())
                     .flatMap(room -> RemovedGuests.removed(context, before, room))
                     .ifPresent(this::apply);
             inUse(after)

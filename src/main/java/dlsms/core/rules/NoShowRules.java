@@ -48,7 +48,10 @@ final class NoShowRules {
             return false;
         }
         boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
-        if (isUnusable || away.party().guestLeftLast() || RemovedGuests.excusesHost(context, away)) {
+        boolean isLeftToGuests = away.party().guestLeftLast()
+                || away.isReportedEmpty() && PartyPresence.isLeftToGuests(context, away)
+                || RemovedGuests.excusesHost(context, away);
+        if (isUnusable || isLeftToGuests) {
             return false;
         }
         return context.rules(away).isOn(BookingRule.LATE_RETURN_COUNTS) || leftWithoutCheckingOut(context, away);

@@ -90,9 +90,20 @@ final class PartyPresence {
 
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
     static Optional<SeatEvent> reportedEmpty(RuleContext context, Reservation room) {
-        return isTracked(context, room) && hasLeft(context, room, room.user())
-                ? changed(room, room.withGuestLeftLast(true))
-                : Optional.empty();
+        return isLeftToGuests(context, room) ? changed(room, room.withGuestLeftLast(true)) : Optional.empty();
+    }
+
+    /** Returns whether the host has left, and a guest is there or has passed a gate since. */
+    static boolean isLeftToGuests(RuleContext context, Reservation room) {
+        if (!isTracked(context, room) || !hasLeft(context, room, room.user())) {
+            return false;
+        }
+        Instant exit = passage(context, room.user()).orElseThrow().time();
+        return room.party().confirmedGuests().stream()
+                .anyMatch(guest -> isSeen(context, room, guest)
+                        || passage(context, guest)
+                                .filter(latest -> !latest.time().isBefore(exit))
+                                .isPresent());
     }
 
     /** Does the same as {@link #reportedEmpty} if a gate reports the host's exit only after the room was reported. */
@@ -189,7 +200,7 @@ final class PartyPresence {
 
     /**
      * Checks in the room's next reservation, if it follows at once and has a member in common. A group that stays in
-     * its room passes no door.
+     * its room passes no door, so its members also stay present if a gate has checked that reservation in.
      *
      * @param used the reservation that has just reached its end, as it was until then
      */
@@ -203,18 +214,23 @@ final class PartyPresence {
         Instant end = used.slot().end();
         return context.state()
                 .overlapping(used.seat(), new Slot(end, end.plus(1, ChronoUnit.MICROS)))
-                .filter(next -> next.status() == Reservation.Status.CONFIRMED && !next.isPending())
+                .filter(next -> next.status().isOpen() && !next.isPending() && !next.isAway())
                 .filter(next -> next.members().stream()
                         .filter(member -> used.members().contains(member) && !hasLeft(context, used, member))
                         .anyMatch(member -> member.equals(used.user()) || isThere(context, used, member)))
-                .map(next -> {
-                    Reservation there = next.checkedInAt(
-                            context.notAfterNow(next.usableFrom()),
-                            used.details().proof());
+                .flatMap(next -> {
+                    boolean isDue = next.status() == Reservation.Status.CONFIRMED;
+                    Reservation there = isDue
+                            ? next.checkedInAt(
+                                    context.notAfterNow(next.usableFrom()),
+                                    used.details().proof())
+                            : next;
                     for (UserId member : used.party().present()) {
                         there = with(context, there, member, next.members().contains(member));
                     }
-                    return SeatEvent.Changed.updated(Cause.CHECKED_IN, next, there);
+                    return isDue
+                            ? Optional.of(SeatEvent.Changed.updated(Cause.CHECKED_IN, next, there))
+                            : changed(next, there);
                 });
     }
 }

@@ -9,6 +9,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -90,13 +91,20 @@ public final class ProofRules {
     }
 
     /**
-     * Checks the proof of presence for a return from a break. Proof is required after the seat was reported empty, or
-     * with {@code presence_on_return}.
+     * Checks the proof of presence for a return from a break. Proof is required after the seat was reported empty, with
+     * {@code presence_on_return}, and from a guest.
      */
     static Optional<Outcome.Rejected> returnRefused(RuleContext context, Reservation away, Optional<Proof> shown) {
-        return away.isReportedEmpty() || context.rules(away).isOn(BookingRule.PRESENCE_ON_RETURN)
+        return away.isReportedEmpty()
+                        || context.rules(away).isOn(BookingRule.PRESENCE_ON_RETURN)
+                        || isByGuest(context, away)
                 ? refused(context, away, proof(context, away, shown))
                 : Optional.empty();
+    }
+
+    /** From level 4 on, a guest's check-in keeps a room in use, and so it always needs proof. */
+    static boolean isByGuest(RuleContext context, Reservation room) {
+        return context.has(Behaviour.PARTY_PRESENCE) && PartyRules.isByGuest(context, room);
     }
 
     /**

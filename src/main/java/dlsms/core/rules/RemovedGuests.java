@@ -21,12 +21,14 @@ final class RemovedGuests {
 
     private RemovedGuests() {}
 
-    /** Returns the event that records the removal of confirmed guests from a room in use. */
+    /** Returns the event that records the removal of confirmed guests from a room that is in use, or may be. */
     static Optional<SeatEvent> removed(RuleContext context, Reservation before, Reservation room) {
         List<UserId> removed = before.party().confirmedGuests().stream()
                 .filter(guest -> !room.party().isConfirmedBy(guest))
                 .toList();
-        if (removed.isEmpty()) {
+        boolean mayBeInUse = room.status() == Reservation.Status.CHECKED_IN
+                || room.status() == Reservation.Status.CONFIRMED && room.slot().contains(context.now());
+        if (removed.isEmpty() || !mayBeInUse) {
             return Optional.empty();
         }
         var removal = new GuestRemoval(
@@ -35,21 +37,40 @@ final class RemovedGuests {
                                 room.party().guestRemoval().flatMap(GuestRemoval::guestPresentUntil).stream(),
                                 removed.stream().flatMap(guest -> presentUntil(context, before, guest).stream()))
                         .max(Comparator.naturalOrder()),
-                Optional.empty());
-        return PartyPresence.changed(
-                room, with(room, room.isAway() ? withLatestOfHost(context, room, removal) : removal));
+                room.party().guestRemoval().flatMap(GuestRemoval::hostLeft));
+        Reservation after = with(room, room.isAway() ? withCurrentBreak(context, room, removal) : removal);
+        for (UserId guest : removed) {
+            after = after.with(after.details().with(after.party().withPresence(guest, false)));
+        }
+        return PartyPresence.changed(room, after);
     }
 
     private static Optional<Instant> presentUntil(RuleContext context, Reservation room, UserId guest) {
         // An erased account has no passages, so the host gets the benefit of the doubt.
-        return PartyPresence.isSeen(context, room, guest)
-                        || context.state().accounts().orErased(guest).isErased()
-                ? Optional.of(context.now())
-                : PartyPresence.passage(context, guest)
-                        .filter(passage -> !passage.entered()
-                                && isHere(context, room, passage)
-                                && isInStay(context, room, passage))
-                        .map(Passage::time);
+        if (PartyPresence.isSeen(context, room, guest)
+                || context.state().accounts().orErased(guest).isErased()) {
+            return Optional.of(context.now());
+        }
+        // A break that began with a guest's exit already excuses the host.
+        return PartyPresence.passage(context, guest)
+                .filter(passage -> !isOnBreak(room)
+                        && !passage.entered()
+                        && isHere(context, room, passage)
+                        && isInStay(context, room, passage))
+                .map(Passage::time);
+    }
+
+    private static boolean isOnBreak(Reservation room) {
+        return room.isAway() && !room.isReportedEmpty();
+    }
+
+    /** Adds when the host left. If no exit shows that, the break's deadline does. */
+    private static GuestRemoval withCurrentBreak(RuleContext context, Reservation room, GuestRemoval removal) {
+        Optional<Instant> began = LocalDayRules.awayTime(context, room, context.now())
+                .filter(length -> isOnBreak(room))
+                .map(room.checkInDeadline().orElseThrow()::minus);
+        return withLatestOfHost(
+                context, room, removal.withHostLeft(removal.hostLeft().or(() -> began)));
     }
 
     /** Returns the reservation after the host's exit has begun a break. */

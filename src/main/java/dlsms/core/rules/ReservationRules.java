@@ -16,6 +16,7 @@ import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,18 +160,26 @@ final class ReservationRules {
                 return comeBack(context, found, command.proof());
             }
             if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
-                boolean isProven = ProofRules.refused(context, found, ProofRules.proof(context, found, command.proof()))
-                        .isEmpty();
-                Optional<SeatEvent> joined = isProven
-                        ? PartyPresence.joined(context, found, PartyPresence.checkingIn(context, found))
-                        : Optional.empty();
-                return new Decision(
-                        new Outcome.CheckedIn(found), joined.stream().toList());
+                return checkInAgain(context, found, command.proof());
             }
             return found.status() == Status.CONFIRMED
                     ? checkIn(context, found, command.proof())
                     : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
         });
+    }
+
+    private static Decision checkInAgain(RuleContext context, Reservation there, Optional<Proof> shown) {
+        UserId member = PartyPresence.checkingIn(context, there);
+        Optional<Outcome.Rejected> unproven =
+                ProofRules.refused(context, there, ProofRules.proof(context, there, shown));
+        if (unproven.isPresent()
+                && ProofRules.isByGuest(context, there)
+                && !there.party().present().contains(member)) {
+            return Decision.of(unproven.get());
+        }
+        Optional<SeatEvent> joined =
+                unproven.isEmpty() ? PartyPresence.joined(context, there, member) : Optional.empty();
+        return new Decision(new Outcome.CheckedIn(there), joined.stream().toList());
     }
 
     /** Returns whether the user may not know of the first check-in: it was automatic, or by another member. */

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Proof;
 import java.util.List;
 import java.util.Optional;
@@ -193,10 +195,12 @@ class PartyChangesTest {
         campus.sets("{presence: 'code', away_minutes: 30}");
         accepted(ben.confirms(room));
         passes(ann, true, "08:00");
-        accepted(ben.does(new SeatCommand.CheckIn(room.id(), Optional.empty())));
+        var checkIn = new SeatCommand.CheckIn(room.id(), Optional.empty());
+        assertThat(ben.does(checkIn)).isEqualTo(Refusal.CODE_NEEDED.rejected());
 
         passes(ann, false, "10:00");
 
+        assertThat(ben.does(checkIn)).isEqualTo(Refusal.CODE_NEEDED.rejected());
         assertThat(current().isAway()).isTrue();
     }
 
@@ -213,6 +217,91 @@ class PartyChangesTest {
         campus.waitsUntil("11:00");
 
         assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
+    void hostWhoAnnouncedABreakIsExcusedByTheGuestsLateEntry() {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        campus.waitsUntil("10:00");
+        accepted(ann.stepsAway(room));
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+        campus.waitsUntil("10:45");
+
+        campus.passes(ben, true, "08:01");
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @Test
+    void declineBeforeADelayedCheckInIsRemembered() {
+        accepted(ben.confirms(room));
+        campus.waitsUntil("08:10");
+        accepted(ben.declines(room));
+        campus.waitsUntil("08:12");
+
+        campus.passes(ann, true, "08:00");
+        campus.passes(ben, true, "08:01");
+        campus.passes(ann, false, "08:05");
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @Test
+    void guestWhoHasDeclinedAndConfirmsAgainFromHomeDoesNotEndABreak() {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        accepted(ben.checksIn(room));
+        accepted(ben.declines(room));
+        passes(ann, false, "10:00");
+
+        accepted(ben.confirms(room));
+
+        assertThat(current().isAway()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void roomThatIsReportedEmptyExcusesItsHostOnlyIfAGuestCame(boolean came) {
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        passes(ann, false, "10:00");
+        campus.waitsUntil("10:20");
+        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
+        if (came) {
+            campus.passes(ben, true, "08:01");
+        }
+        campus.waitsUntil("11:00");
+
+        assertThat(ann.standing().pausedUntil().isEmpty()).isEqualTo(came);
+    }
+
+    @Test
+    void groupStaysPresentInItsNextReservationAlthoughAGateChecksThatIn() {
+        Reservation next = accepted(ann.reserves(ROOM, campus.from("13:00", "15:00"), ben));
+        accepted(ben.confirms(room));
+        accepted(ben.confirms(next));
+        accepted(ann.checksIn(room));
+        passes(ben, true, "12:00");
+        campus.waitsUntil("13:00");
+
+        passes(ben, false, "13:30");
+
+        assertThat(current().isAway()).isFalse();
+    }
+
+    @Test
+    void lateEntryOfAGuestWhoWasBlockedSinceWithdrawsTheNoShow() {
+        accepted(ben.confirms(room));
+        campus.waitsUntil("14:00");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+        campus.library.does(new SeatCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
+
+        campus.passes(ben, true, "07:59");
+
+        assertThat(ann.standing().pausedUntil()).isEmpty();
     }
 
     @Test
