@@ -98,7 +98,8 @@ final class ImportStatusCommand implements Callable<Integer> {
                 found.getProblemCount() > 0
                         ? "nothing was changed, because the file has problems"
                         : "done: %d new, %d changed, %d unchanged"
-                                .formatted(found.getAdded(), found.getChanged(), found.getUnchanged());
+                                        .formatted(found.getAdded(), found.getChanged(), found.getUnchanged())
+                                + (found.getSkippedCount() > 0 ? ", " + found.getSkippedCount() + " skipped" : "");
             case FAILED -> "failed: " + found.getError() + ". Import the same file again to complete it";
         };
     }

@@ -257,13 +257,21 @@ final class ReservationCommand {
             @Mixin TableFiles.ImportOptions options,
             @Option(names = "--skip-conflicts", description = "leave out future reservations that break a rule")
                     boolean skipConflicts,
-            @Option(names = "--remove-missing", description = "delete the reservations that are listed as missing")
-                    boolean removeMissing) {
+            @Option(names = "--remove-missing", description = "delete the missing reservations in the file's period")
+                    boolean removeMissing,
+            @Option(
+                            names = "--remove-all-missing",
+                            description =
+                                    "the file is complete: delete the missing reservations outside its period too")
+                    boolean removeAllMissing) {
         return table.importTable(
                 ImportServiceGrpc.getImportReservationsMethod(),
                 options,
                 Optional.empty(),
-                TableFiles.request().setSkipConflicts(skipConflicts).setRemoveMissing(removeMissing));
+                TableFiles.request()
+                        .setSkipConflicts(skipConflicts)
+                        .setRemoveMissing(removeMissing)
+                        .setRemoveAllMissing(removeAllMissing));
     }
 
     @Command(

@@ -93,7 +93,14 @@ final class TableFiles {
                 description = "replace a word in the column NAME, such as status:Denied=cancelled")
         private Map<String, String> words = new LinkedHashMap<>();
 
+        @Option(
+                names = "--skip-invalid",
+                paramLabel = "FILE",
+                description = "import the valid rows, and save the others with their reasons in this new file")
+        private Optional<Path> skipped = Optional.empty();
+
         private void addTo(ImportRequest.Builder request) {
+            skipped.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(format(path)));
             request.setEncoding(encoding).putAllFixedValues(fixed);
             columns.forEach((title, name) ->
                     request.addColumns(TableColumn.newBuilder().setTitle(title).setName(name)));
@@ -126,14 +133,23 @@ final class TableFiles {
             ImportOptions options,
             Optional<Path> codes,
             ImportRequest.Builder request) {
+        if (codes.isPresent() && codes.equals(options.skipped)) {
+            throw new FatalCondition(ExitCode.USAGE, "--codes and --skip-invalid need different files");
+        }
         options.addTo(request.setFile(read(file)));
         try (LibraryClient client = cluster.openForImport()) {
             ImportReport report = send(client, method, request.build());
             if (options.yes && report.getProblemCount() == 0) {
+                options.skipped.ifPresent(path -> create(path, report.getSkippedCount(), "the skipped rows"));
                 codes.ifPresent(path -> createCodes(path, report.getAdded()));
                 ImportReport done =
                         send(client, method, request.setValidateOnly(false).build());
                 codes.ifPresent(path -> writeCodes(path, done.getNewAccountsList()));
+                // The answer to a retry has no file.
+                options.skipped
+                        .filter(any -> done.getSkippedCount() > 0)
+                        .ifPresent(path ->
+                                writeSkipped(path, done.getSkippedRowsFile().isEmpty() ? report : done));
                 return print(whole(report, done));
             }
             return print(report);
@@ -205,14 +221,18 @@ final class TableFiles {
      * later proved unwritable. The empty file of an interrupted import is reused.
      */
     static void createCodes(Path path, int accounts) {
+        create(path, accounts, "the codes");
+    }
+
+    private static void create(Path path, int rows, String content) {
         boolean isLeftOver = Files.isRegularFile(path)
                 && Files.isWritable(path)
                 && path.toFile().length() == 0;
-        if (accounts > 0 && !isLeftOver) {
+        if (rows > 0 && !isLeftOver) {
             try {
                 Files.createFile(path);
             } catch (IOException e) {
-                throw new FatalCondition(ExitCode.USAGE, "can't make " + path + " for the codes: " + e);
+                throw new FatalCondition(ExitCode.USAGE, "can't make " + path + " for " + content + ": " + e);
             }
         }
     }
@@ -231,8 +251,23 @@ final class TableFiles {
         }
     }
 
+    private void writeSkipped(Path path, ImportReport report) {
+        try {
+            Files.write(path, report.getSkippedRowsFile().toByteArray());
+        } catch (IOException e) {
+            throw new FatalCondition(
+                    ExitCode.UNEXPECTED, "the valid rows are imported, but " + path + " could not be written: " + e);
+        }
+        output.remark("Correct the skipped rows in " + path + ", and import that file with the same mapping.");
+    }
+
     private int print(ImportReport report) {
-        output.print(() -> text(report), () -> Json.of(report));
+        output.print(
+                () -> text(report),
+                () -> Json.of(report.toBuilder().clearSkippedRowsFile().build()));
+        if (report.getProblemCount() > 0 && report.getProblemsList().stream().allMatch(each -> each.getRow() > 0)) {
+            output.remark("To import only the valid rows, use --skip-invalid FILE.");
+        }
         if (report.getProblemCount() > 0 && report.getColumnsCount() > 0) {
             output.remark(report.getColumnsList().stream()
                     .map(each -> each.getTitle() + "=" + each.getName())
@@ -259,7 +294,25 @@ final class TableFiles {
                         report.getMissing(),
                         report.getProblemCount(),
                         outcome(report));
-        return table + "\n" + review(report) + counts.strip();
+        return table + "\n" + review(report) + skipped(report) + sideEffects(report) + counts.strip();
+    }
+
+    private static String skipped(ImportReport report) {
+        return report.getSkippedCount() == 0
+                ? ""
+                : TextTable.of(PROBLEMS, first(report.getSkippedRowsList()), TableFiles::row) + "\n"
+                        + report.getSkippedCount() + " rows skipped, so nothing counts as missing\n";
+    }
+
+    private static String sideEffects(ImportReport report) {
+        String outside = report.getMissingOutsidePeriod() == 0
+                ? ""
+                : report.getMissingOutsidePeriod()
+                        + " missing reservations are outside the file's period: only --remove-all-missing deletes them\n";
+        return report.getDrawEntryCount() + report.getWaitlistEntryCount() + report.getOfferCount() == 0
+                ? outside
+                : "affected: %d draw entries, %d waitlist entries, %d offers\n"
+                        .formatted(report.getDrawEntryCount(), report.getWaitlistEntryCount(), report.getOfferCount());
     }
 
     /** Lists every reported conflict, because staff must decide on each. */
@@ -309,8 +362,7 @@ final class TableFiles {
     }
 
     int exportTable(BiFunction<LibraryClient, ExportRequest, HttpBody> method) {
-        var request = ExportRequest.newBuilder()
-                .setFormat(isCsv(file) ? ExportRequest.Format.CSV : ExportRequest.Format.XLSX);
+        var request = ExportRequest.newBuilder().setFormat(format(file));
         try (LibraryClient client = cluster.openForImport()) {
             write(output, file, method.apply(client, request.build()).getData().toByteArray());
             return ExitCode.OK.number();
@@ -323,6 +375,10 @@ final class TableFiles {
         rows.add(header);
         found.forEach(each -> rows.add(row.apply(each)));
         write(output, file, SheetWriter.file(rows, !isCsv(file)));
+    }
+
+    private static ExportRequest.Format format(Path file) {
+        return isCsv(file) ? ExportRequest.Format.CSV : ExportRequest.Format.XLSX;
     }
 
     private static boolean isExcel(Path file) {

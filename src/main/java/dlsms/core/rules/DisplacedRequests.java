@@ -62,6 +62,14 @@ public final class DisplacedRequests {
         return waitlistEntries.size();
     }
 
+    public List<Integer> drawEntryNumbers() {
+        return List.copyOf(drawEntries.keySet());
+    }
+
+    public List<WaitlistId> waitlistEntryIds() {
+        return List.copyOf(waitlistEntries.keySet());
+    }
+
     private void find(List<SeatEvent> events) {
         Calendars calendars = oldCalendars;
         Map<SeatId, Seat> seats = new TreeMap<>();

@@ -30,18 +30,28 @@ final class ChangeList {
                 row,
                 before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED,
                 title,
-                differences(before, after)));
+                differences(before, after),
+                "",
+                fields(before, after)));
         return true;
     }
 
     void missing(String title, Map<String, String> values) {
-        add(new ImportReport.Change(0, ImportReport.Kind.MISSING, title, differences(Map.of(), values)));
+        add(new ImportReport.Change(
+                0, ImportReport.Kind.MISSING, title, differences(Map.of(), values), "", fields(Map.of(), values)));
     }
 
-    private static String differences(Map<String, String> before, Map<String, String> after) {
+    private static List<ImportReport.Field> fields(Map<String, String> before, Map<String, String> after) {
         return Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .distinct()
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .map(name -> new ImportReport.Field(name, before.getOrDefault(name, ""), after.getOrDefault(name, "")))
+                .toList();
+    }
+
+    private static String differences(Map<String, String> before, Map<String, String> after) {
+        return fields(before, after).stream()
+                .map(ImportReport.Field::name)
                 .map(name -> name + ": " + (before.containsKey(name) ? before.get(name) + " → " : "")
                         + after.getOrDefault(name, "not set"))
                 .collect(Collectors.joining(", "));

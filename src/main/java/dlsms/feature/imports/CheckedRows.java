@@ -21,10 +21,11 @@ final class CheckedRows<W, R extends StateRecord> {
     private final List<SheetFile.Line> lines;
 
     /** @param known the existing records */
-    CheckedRows(ImportTable<W, R> table, SheetFile.Table file, List<R> known, Calendars calendars) {
+    CheckedRows(
+            ImportTable<W, R> table, SheetFile.Table file, List<R> known, Calendars calendars, SkippedRows skipped) {
         this.table = table;
         this.calendars = calendars;
-        this.cells = new TableRows(calendars);
+        this.cells = new TableRows(calendars, skipped);
         IntFunction<SheetFile.Line> line = at -> {
             ImportJob.checkCancelled();
             return table.repaired(file.lines().get(at));
@@ -47,6 +48,9 @@ final class CheckedRows<W, R extends StateRecord> {
     }
 
     private boolean check(SheetFile.Line line) {
+        if (cells.isSkipped(line)) {
+            return false;
+        }
         int before = cells.problemCount();
         W row = table.row(line, cells);
         boolean isValid = cells.problemCount() == before;

@@ -50,7 +50,7 @@ final class ExportedSeats {
     }
 
     /** Other lists may be numbered from 1 too, but they have no column for retired seats. */
-    private static boolean isCompleteExport(SheetFile.Table file) {
+    static boolean isCompleteExport(SheetFile.Table file) {
         int number = 0;
         for (SheetFile.Line line : file.lines()) {
             number += 1;

@@ -60,6 +60,7 @@ final class HoursGrid {
         return refusal.isPresent()
                 ? List.of()
                 : table.lines().stream()
+                        .filter(line -> !cells.isSkipped(line))
                         .flatMap(line -> place(line, days, cells).stream())
                         .toList();
     }

@@ -1,17 +1,25 @@
 package dlsms.feature.imports;
 
+import dlsms.core.rules.Decision;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Imports and exports opening hours and closures. An import validates the whole spreadsheet, and then sets the hours
@@ -36,7 +44,7 @@ public final class HoursImports {
      */
     public record How(boolean onlyLook, boolean cancelReservations) {}
 
-    /** Imports the file, unless it contains any error. */
+    /** Imports the file, unless it contains an error that may not be skipped. */
     public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, How how) {
         var source = new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote);
         return queue.submit(
@@ -50,30 +58,38 @@ public final class HoursImports {
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
     private ImportReport take(ImportJob job, SheetFile.Table file, How how) {
-        var cells = new TableRows(Calendars.NONE);
+        var cells = job.cells(Calendars.NONE);
         boolean isGrid = HoursGrid.isGrid(file);
         SheetFile.Table table = isGrid ? HoursGrid.prepared(file) : file;
         List<PlaceHours> hours = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, cells);
+        if (job.skipped().canSkipMore()) { // a place with some of its rows would be checked with the wrong hours
+            return new ChangeList().report(table, cells);
+        }
+        if (job.skipped().isAllowed()) {
+            tiePlaces(job, table, hours, cells);
+        }
         List<PlaceHours> places =
                 cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
         HoursTable.reportUntitledPlace(table, job, cells);
         int problemsBefore = cells.problemCount();
+        var displaced = new DisplacedCounter();
         List<PlaceChange> changes = places.stream()
-                .flatMap(place -> preview(job, place, how, cells).stream())
+                .flatMap(place -> preview(job, place, how, cells, displaced).stream())
                 .toList();
         int added = (int) changes.stream()
                 .filter(each -> each.kind() == ImportReport.Kind.ADDED)
                 .count();
         int unchanged = places.size() - changes.size() - (cells.problemCount() - problemsBefore);
         ImportReport report = ImportReport.checked(
-                table.format(),
-                table.ignored(),
-                changes.stream()
-                        .limit(ImportReport.SHOWN_MAX)
-                        .map(PlaceChange::shown)
-                        .toList(),
-                new ImportReport.Counts(added, changes.size() - added, unchanged, 0, cells.problemCount()),
-                cells.problems());
+                        table.format(),
+                        table.ignored(),
+                        changes.stream()
+                                .limit(ImportReport.SHOWN_MAX)
+                                .map(PlaceChange::shown)
+                                .toList(),
+                        new ImportReport.Counts(added, changes.size() - added, unchanged, 0, cells.problemCount()),
+                        cells.problems())
+                .with(displaced.counts());
         if (how.onlyLook() || !report.isValid()) {
             return report;
         }
@@ -85,6 +101,34 @@ public final class HoursImports {
         return report.done(List.of());
     }
 
+    /**
+     * Lets the rows of a place be refused together. Also refuses a week without a row for a weekday, which would close that
+     * day, if a skipped row with an empty or unknown branch may be the one.
+     */
+    private static void tiePlaces(ImportJob job, SheetFile.Table table, List<PlaceHours> places, TableRows cells) {
+        Set<String> branches = job.read(state -> List.copyOf(state.seats())).stream()
+                .map(seat -> TypedText.key(seat.branch()))
+                .collect(Collectors.toSet());
+        SortedMap<DayOfWeek, Integer> strayRows = new TreeMap<>();
+        for (SheetFile.Line line : table.lines()) {
+            Scope place = HoursZones.key(new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA)));
+            if (!cells.isSkipped(line)) {
+                cells.tie(line, place.toString());
+            } else if (!branches.contains(place.branch())) {
+                HoursTable.weeklyDays(line).forEach(day -> strayRows.putIfAbsent(day, line.row()));
+            }
+        }
+        for (PlaceHours place : places) {
+            strayRows.keySet().stream()
+                    .filter(day -> !place.week().isEmpty() && !place.week().containsKey(day))
+                    .findFirst()
+                    .ifPresent(day -> cells.problem(
+                            place.row(),
+                            "",
+                            "this week lacks a day that may be in the skipped row " + strayRows.get(day)));
+        }
+    }
+
     private record PlaceChange(PlaceHours place, ImportReport.Kind kind, SeatCommand command) {
 
         ImportReport.Change shown() {
@@ -93,11 +137,13 @@ public final class HoursImports {
     }
 
     /** Returns the change of a place's hours, or empty if they stay the same or a problem was reported. */
-    private static Optional<PlaceChange> preview(ImportJob job, PlaceHours place, How how, TableRows cells) {
+    private static Optional<PlaceChange> preview(
+            ImportJob job, PlaceHours place, How how, TableRows cells, DisplacedCounter displaced) {
         Optional<OpeningHours> set =
                 job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
         SeatCommand command = place.command(set, how.cancelReservations());
-        Outcome outcome = job.decide(command).outcome();
+        Decision decision = job.decide(command);
+        Outcome outcome = decision.outcome();
         if (place.closesByEmptyCells(set)) {
             cells.problem(
                     place.row(), "opens", "it would be closed on all days of the week: write closed, if that is meant");
@@ -109,6 +155,7 @@ public final class HoursImports {
                     "",
                     rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : ""));
         } else if (outcome instanceof Outcome.Changed changed && !set.equals(Optional.of(changed.record()))) {
+            displaced.add(job, decision);
             return Optional.of(new PlaceChange(
                     place, set.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
         }

@@ -102,7 +102,9 @@ final class HoursTable {
         }
         for (SheetFile.Line line : read.table.lines()) {
             ImportJob.checkCancelled();
-            read.take(line);
+            if (!cells.isSkipped(line)) {
+                read.take(line);
+            }
             if (read.dayCount > DAYS_MAX) {
                 cells.problem("the rows cover more than " + DAYS_MAX + " days together, which is the limit");
                 return List.of();
@@ -207,6 +209,7 @@ final class HoursTable {
             above.ifPresent(other -> before.put(line.row(), other));
         }
         above = Optional.of(place);
+        tie(line, key, period);
         if (open.isEmpty()) {
             return;
         }
@@ -217,6 +220,25 @@ final class HoursTable {
         } else {
             weekdays.forEach(day -> add(line, place.week(), day, row(line, weekdays.size(), open.get(), "")));
         }
+    }
+
+    /** A week is replaced as a whole, and so is a date. An unreadable day without digits may be a weekday. */
+    private void tie(SheetFile.Line line, Scope place, Optional<DateCells.Period> period) {
+        if (period.isPresent()) {
+            Stream.iterate(
+                            period.get().first(),
+                            date -> !date.isAfter(period.get().last()),
+                            date -> date.plusDays(1))
+                    .limit(PERIOD_DAYS_MAX + 1)
+                    .forEach(date -> cells.tie(line, place + " " + date));
+        } else if (days(line).stream().flatMapToInt(String::chars).noneMatch(Character::isDigit)) {
+            cells.tie(line, place + " week");
+        }
+    }
+
+    /** Returns the weekdays of a row of weekly hours, and none for a row with dates. */
+    static Set<DayOfWeek> weeklyDays(SheetFile.Line line) {
+        return days(line).isEmpty() ? weekdays(line) : Set.of();
     }
 
     private static DayRows.Row row(SheetFile.Line line, int days, OpenCells.Open open, String reason) {
@@ -230,7 +252,7 @@ final class HoursTable {
         rows.contradiction().ifPresent(text -> cells.problem(line, OPENS, text));
     }
 
-    private Set<DayOfWeek> weekdays(SheetFile.Line line) {
+    private static Set<DayOfWeek> weekdays(SheetFile.Line line) {
         return Stream.of(DAY, WEEKDAY, DATE)
                 .flatMap(column -> TimeCells.weekdays(line.cell(column)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -40,7 +40,7 @@ final class HoursZones {
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
             String name = line.cell(ZONE);
-            if (name.isEmpty()) {
+            if (name.isEmpty() || cells.isSkipped(line)) {
                 continue;
             }
             var scope = new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA));
@@ -61,7 +61,7 @@ final class HoursZones {
         return List.copyOf(places.values());
     }
 
-    private static Scope key(Scope scope) {
+    static Scope key(Scope scope) {
         return new Scope(TypedText.key(scope.branch()), TypedText.key(scope.area()));
     }
 }

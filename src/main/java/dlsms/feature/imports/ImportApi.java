@@ -130,7 +130,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         incoming.call(""),
                         upload(request),
                         request.getValidateOnly(),
-                        new ReservationImports.Choices(request.getSkipConflicts(), request.getRemoveMissing())),
+                        new ReservationImports.Choices(
+                                request.getSkipConflicts(), request.getRemoveMissing(), request.getRemoveAllMissing())),
                 ImportApi::message);
     }
 
@@ -158,7 +159,14 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .toList();
         var mapping =
                 new Mapping(columns(request.getColumnsList()), new LinkedHashMap<>(request.getFixedValuesMap()), words);
-        return new Upload(request.getFile(), request.getEncoding(), mapping);
+        var skip = request.getSkippedRowsFormat() == ExportRequest.Format.CSV
+                ? Upload.InvalidRows.SKIP_TO_CSV
+                : Upload.InvalidRows.SKIP_TO_XLSX;
+        return new Upload(
+                request.getFile(),
+                request.getEncoding(),
+                mapping,
+                request.getSkipInvalidRows() ? skip : Upload.InvalidRows.REFUSE);
     }
 
     private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
@@ -207,7 +215,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .ifPresent(counts -> message.setAdded(counts.added())
                         .setChanged(counts.changed())
                         .setUnchanged(counts.unchanged())
-                        .setProblemCount(counts.problems()));
+                        .setProblemCount(counts.problems())
+                        .setSkippedCount(counts.skipped()));
         progress.failure()
                 .ifPresent(failure -> message.setError(Problem.of(failure).text()));
         return message.build();
@@ -224,13 +233,41 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     }
 
     private static void addReview(ImportReport.Builder message, dlsms.feature.imports.ImportReport.Review review) {
-        message.setConflictCount(review.count()).setLeftOut(review.leftOut()).setNameless(review.nameless());
+        message.setConflictCount(review.count())
+                .setLeftOut(review.leftOut())
+                .setNameless(review.nameless())
+                .setMissingOutsidePeriod(review.missingOutside());
         review.conflicts()
                 .forEach(each -> message.addConflictsBuilder()
                         .setRow(each.row())
                         .setTitle(each.title())
                         .setText(each.text())
                         .setLeftOut(each.isLeftOut()));
+    }
+
+    private static ImportedRow row(dlsms.feature.imports.ImportReport.Change change) {
+        var row = ImportedRow.newBuilder()
+                .setRow(change.row())
+                .setChange(ImportedRow.Change.valueOf(change.kind().name()))
+                .setTitle(change.key())
+                .setDetails(change.what())
+                .setRemark(change.remark());
+        change.fields()
+                .forEach(each -> row.addFieldsBuilder()
+                        .setName(each.name())
+                        .setOldValue(each.before())
+                        .setNewValue(each.after()));
+        return row.build();
+    }
+
+    private static List<ImportProblem> problems(List<dlsms.feature.imports.ImportReport.Problem> problems) {
+        return problems.stream()
+                .map(each -> ImportProblem.newBuilder()
+                        .setRow(each.row())
+                        .setColumn(each.column())
+                        .setText(each.text())
+                        .build())
+                .toList();
     }
 
     private static ImportReport message(dlsms.feature.imports.ImportReport report) {
@@ -242,20 +279,17 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setUnchanged(report.counts().unchanged())
                 .setMissing(report.counts().missing())
                 .setProblemCount(report.counts().problems())
+                .setSkippedCount(report.counts().skipped())
+                .addAllSkippedRows(problems(report.skipped().reasons()))
+                .setSkippedRowsFile(report.skipped().file())
+                .setDrawEntryCount(report.displaced().drawEntries())
+                .setWaitlistEntryCount(report.displaced().waitlistEntries())
+                .setOfferCount(report.displaced().offers())
+                .addAllProblems(problems(report.problems()))
                 .setDone(report.done())
                 .addAllNewAccounts(accounts(report.codes()));
         addReview(message, report.review());
-        report.changes()
-                .forEach(each -> message.addRows(ImportedRow.newBuilder()
-                        .setRow(each.row())
-                        .setChange(ImportedRow.Change.valueOf(each.kind().name()))
-                        .setTitle(each.key())
-                        .setDetails(each.what())));
-        report.problems()
-                .forEach(each -> message.addProblems(ImportProblem.newBuilder()
-                        .setRow(each.row())
-                        .setColumn(each.column())
-                        .setText(each.text())));
+        report.changes().forEach(each -> message.addRows(row(each)));
         report.columns()
                 .titles()
                 .forEach((title, name) -> message.addColumns(

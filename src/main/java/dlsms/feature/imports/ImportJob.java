@@ -5,11 +5,14 @@ import dlsms.core.rules.Decision;
 import dlsms.core.rules.SeatRules;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.SkippedRowsFile;
 import dlsms.service.Call;
 import dlsms.service.CallTimes;
 import dlsms.service.Failure;
@@ -18,6 +21,7 @@ import dlsms.service.Result;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -42,6 +46,7 @@ final class ImportJob {
     private final Call call;
     private final boolean isSmall;
     private final Mapping mapping;
+    private SkippedRows skipped;
     private Upload upload;
     private long index;
     private volatile ImportProgress progress = ImportProgress.WAITING;
@@ -62,6 +67,7 @@ final class ImportJob {
         this.call = new Call(call.actor(), id, CallTimes.MAX, call.freshness());
         this.upload = upload;
         this.mapping = upload.mapping();
+        this.skipped = new SkippedRows(upload.invalidRows() != Upload.InvalidRows.REFUSE);
         this.isSmall = isSmall;
     }
 
@@ -91,6 +97,7 @@ final class ImportJob {
             return result;
         } finally {
             releaseFile();
+            skipped = new SkippedRows(false); // the queue remembers finished jobs
             progress = progress.endedWith(result);
         }
         return result;
@@ -103,6 +110,19 @@ final class ImportJob {
 
     Mapping mapping() {
         return mapping;
+    }
+
+    SkippedRows skipped() {
+        return skipped;
+    }
+
+    /** Returns a new collector for the problems of the job's table. */
+    TableRows cells(Calendars calendars) {
+        return new TableRows(calendars, skipped);
+    }
+
+    Instant now() {
+        return gateway.now();
     }
 
     boolean isSmall() {
@@ -129,12 +149,23 @@ final class ImportJob {
         }
     }
 
-    /** Reads the uploaded file. This is possible only once, because the file's memory is released. */
+    /** Reads the uploaded file, and releases its memory unless rows may be copied from it. */
     SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
         at(ImportProgress.Step.READING, 0, 0);
         byte[] bytes = upload.file().toByteArray();
-        releaseFile();
+        if (!skipped.isAllowed()) {
+            releaseFile();
+        }
         return reader.apply(bytes, upload.charset());
+    }
+
+    /** Returns the file of the skipped rows, or empty if it would be too large. */
+    Optional<ByteString> copySkippedRows(SheetReader reader, SheetFile.Table table) {
+        at(ImportProgress.Step.READING, 0, 0);
+        boolean excel = upload.invalidRows() == Upload.InvalidRows.SKIP_TO_XLSX;
+        return new SkippedRowsFile(skipped::reason)
+                .copy(reader, upload.file().toByteArray(), upload.charset(), table, excel)
+                .map(ByteString::copyFrom);
     }
 
     private void releaseFile() {

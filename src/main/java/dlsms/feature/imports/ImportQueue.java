@@ -57,7 +57,8 @@ public final class ImportQueue {
      * An import that is running or has ended.
      *
      * @param content identifies the kind of import, its file and its options
-     * @param report the report without one-time codes, which {@link ImportCodes} can derive again
+     * @param report the report without one-time codes, which {@link ImportCodes} can derive again, and without the file of
+     *     skipped rows, which a preview gives again
      */
     private record Kept(ImportJob job, List<?> content, Instant began, CompletableFuture<Result<ImportReport>> report) {
 
@@ -121,7 +122,8 @@ public final class ImportQueue {
         if (validateOnly) {
             return preview(call, upload, work);
         }
-        List<?> content = List.of(kind, upload.checksum(), upload.encoding(), upload.mapping(), options);
+        List<?> content =
+                List.of(kind, upload.checksum(), upload.encoding(), upload.mapping(), upload.invalidRows(), options);
         Optional<Kept> earlier =
                 kept(call, call.requestId()).filter(each -> each.content().equals(content) && each.answersRetry());
         if (earlier.isPresent()) {
@@ -132,7 +134,10 @@ public final class ImportQueue {
             CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
             holdAfterCall(call, upload.file().size(), report);
             keep(new Kept(
-                    job, content, gateway.now(), report.thenApply(result -> result.map(ImportReport::withoutCodes))));
+                    job,
+                    content,
+                    gateway.now(),
+                    report.thenApply(result -> result.map(ImportReport::withoutCodesAndFile))));
             return report.whenComplete((result, error) -> LOG.info(
                     "event=import-ended kind={} user={} result={} rows={}",
                     kind,

@@ -1,9 +1,12 @@
 package dlsms.feature.imports;
 
+import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * The result of an import by staff.
@@ -25,17 +28,58 @@ public record ImportReport(
         boolean done,
         List<Code> codes,
         Columns columns,
-        Review review) {
+        Review review,
+        Skipped skipped,
+        Displaced displaced) {
+
+    public ImportReport(
+            String format,
+            List<String> ignored,
+            List<Change> changes,
+            Counts counts,
+            List<Problem> problems,
+            boolean done,
+            List<Code> codes,
+            Columns columns,
+            Review review) {
+        this(format, ignored, changes, counts, problems, done, codes, columns, review, Skipped.NONE, Displaced.NONE);
+    }
 
     /**
-     * What staff should review in an import of reservations. None of it prevents the import.
+     * The invalid rows that were skipped on request.
+     *
+     * @param reasons the first {@link #SHOWN_MAX} rows
+     * @param file all rows as a table that can be imported again
+     */
+    public record Skipped(List<Problem> reasons, ByteString file) {
+
+        static final Skipped NONE = new Skipped(List.of(), ByteString.EMPTY);
+    }
+
+    /** The numbers of draw entries and waitlist entries that the import displaces, and of offers that it withdraws. */
+    public record Displaced(int drawEntries, int waitlistEntries, int offers) {
+
+        static final Displaced NONE = new Displaced(0, 0, 0);
+    }
+
+    /**
+     * What staff should review in an import. None of it prevents the import.
      *
      * @param count the number of conflicts, including those that are not listed
      * @param nameless the number of new or changed rows that are stored without a person
+     * @param missingOutside the number of missing reservations that lie outside the file's period
      */
-    public record Review(List<Conflict> conflicts, int count, int leftOut, int nameless) {
+    public record Review(List<Conflict> conflicts, int count, int leftOut, int nameless, int missingOutside) {
 
         static final Review NONE = new Review(List.of(), 0, 0, 0);
+
+        public Review(List<Conflict> conflicts, int count, int leftOut, int nameless) {
+            this(conflicts, count, leftOut, nameless, 0);
+        }
+
+        Review withMissingOutside(int missing) {
+            return new Review(conflicts, count, leftOut, nameless, missing);
+        }
     }
 
     /** A row that breaks a rule or can't be imported. */
@@ -70,11 +114,45 @@ public record ImportReport(
     /**
      * @param row the spreadsheet's row number; 0 if the record is not in the file
      * @param what a description of the change, such as {@code name: A → B}
+     * @param remark the warning with which {@code what} begins, if any
+     * @param fields the values that {@code what} lists, if it is such a list
      */
-    public record Change(int row, Kind kind, String key, String what) {}
+    public record Change(int row, Kind kind, String key, String what, String remark, List<Field> fields) {
+
+        public Change(int row, Kind kind, String key, String what) {
+            this(row, kind, key, what, "", List.of());
+        }
+
+        /** Ignores the remark and the fields, which only repeat {@code what}. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Change change
+                    && row == change.row
+                    && kind == change.kind
+                    && key.equals(change.key)
+                    && what.equals(change.what);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(row, kind, key, what);
+        }
+    }
+
+    /** A new or changed value of a column or a rule. A value that is not set is empty. */
+    public record Field(String name, String before, String after) {}
 
     /** The total counts, including changes and problems that the report does not list. */
-    public record Counts(int added, int changed, int unchanged, int missing, int problems) {}
+    public record Counts(int added, int changed, int unchanged, int missing, int problems, int skipped) {
+
+        public Counts(int added, int changed, int unchanged, int missing, int problems) {
+            this(added, changed, unchanged, missing, problems, 0);
+        }
+
+        private Counts with(int problemCount, int skippedCount) {
+            return new Counts(added, changed, unchanged, missing, problemCount, skippedCount);
+        }
+    }
 
     /**
      * @param row the spreadsheet's row number; 0 for the whole file
@@ -115,19 +193,40 @@ public record ImportReport(
         return counts.problems() == 0;
     }
 
-    ImportReport withoutCodes() {
-        return done ? done(List.of()) : this;
+    ImportReport withoutCodesAndFile() {
+        return (done ? done(List.of()) : this).with(new Skipped(skipped.reasons(), ByteString.EMPTY), counts.skipped());
     }
 
     ImportReport done(List<Code> made) {
-        return new ImportReport(format, ignored, changes, counts, problems, true, made, columns, review);
+        return new ImportReport(
+                format, ignored, changes, counts, problems, true, made, columns, review, skipped, displaced);
     }
 
     ImportReport with(Columns found) {
-        return new ImportReport(format, ignored, changes, counts, problems, done, codes, found, review);
+        return new ImportReport(
+                format, ignored, changes, counts, problems, done, codes, found, review, skipped, displaced);
     }
 
     ImportReport with(Review found) {
-        return new ImportReport(format, ignored, changes, counts, problems, done, codes, columns, found);
+        return new ImportReport(
+                format, ignored, changes, counts, problems, done, codes, columns, found, skipped, displaced);
+    }
+
+    ImportReport with(Displaced found) {
+        return new ImportReport(
+                format, ignored, changes, counts, problems, done, codes, columns, review, skipped, found);
+    }
+
+    ImportReport with(Skipped found, int count) {
+        Counts all = counts.with(counts.problems(), count);
+        return new ImportReport(
+                format, ignored, changes, all, problems, done, codes, columns, review, found, displaced);
+    }
+
+    ImportReport withFileProblem(String text) {
+        List<Problem> all = Stream.concat(Stream.of(new Problem(0, "", text)), problems.stream())
+                .limit(SHOWN_MAX)
+                .toList();
+        return checked(format, ignored, changes, counts.with(counts.problems() + 1, 0), all);
     }
 }

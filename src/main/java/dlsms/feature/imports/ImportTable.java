@@ -46,6 +46,16 @@ interface ImportTable<W, R extends StateRecord> {
         return file;
     }
 
+    /** Returns why the file's rows can only be imported all together, or empty if some may be skipped. */
+    default Optional<String> whyIndivisible(SheetFile.Table file, List<R> known) {
+        return Optional.empty();
+    }
+
+    /** Returns a warning if {@link #repaired} discards a value of this line. */
+    default Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
+        return Optional.empty();
+    }
+
     /** Reads a row. Problems are reported to {@code rows}. */
     W row(SheetFile.Line line, TableRows rows);
 

@@ -46,13 +46,14 @@ record LoanImports(Gateway gateway, ImportQueue queue) {
             return ImportReport.unreadable("a table of loans has at most " + ROWS_MAX + " rows");
         }
         StoredLoans.Snapshot snapshot = job.read(this::snapshot);
-        var cells = new TableRows(snapshot.calendars());
+        var cells = job.cells(snapshot.calendars());
         var table = new LoanTable(job, file, snapshot, cells);
         List<PlaceChange> changes = table.compare().stream()
                 .filter(each -> each.hasEffect(removeMissing))
                 .toList();
         checkLimits(snapshot, changes, cells);
         if (cells.problemCount() == 0) {
+            table.tiePlaces();
             checkRules(job, changes, removeMissing, cells);
         }
         ImportReport report = table.report();

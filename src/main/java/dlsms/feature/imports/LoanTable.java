@@ -6,6 +6,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.ImportLoans;
 import dlsms.integration.sheet.SheetFile;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ final class LoanTable {
     private final StoredLoans.Snapshot snapshot;
     private final StoredLoans stored;
     private final TableRows cells;
+    private final SkippedRows skipped;
+    private final Map<Integer, Integer> firstRowOfPlace = new HashMap<>(); // by row
     private final LoanPlaceCells placeCells;
     private final LoanCells loanCells;
     private final ChangeList changes = new ChangeList();
@@ -53,6 +56,7 @@ final class LoanTable {
         this.snapshot = snapshot;
         this.stored = new StoredLoans(snapshot);
         this.cells = cells;
+        this.skipped = job.skipped();
         this.placeCells = new LoanPlaceCells(job, snapshot, stored, cells);
         this.loanCells = new LoanCells(table, snapshot, stored, cells);
     }
@@ -61,17 +65,25 @@ final class LoanTable {
     List<PlaceChange> compare() {
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
-            placeCells.read(line).ifPresent(place -> compare(line, place));
+            if (!cells.isSkipped(line)) {
+                placeCells.read(line).ifPresent(place -> compare(line, place));
+            }
         }
-        if (table.columns().contains(DayRangeCells.LAST.name())) {
+        if (table.columns().contains(DayRangeCells.LAST.name()) && skipped.canFindMissing()) {
             findMissing();
         }
         return List.copyOf(places.values());
     }
 
+    /** Lets the rows of a place be skipped together, because the rules refuse a place without naming the loan. */
+    void tiePlaces() {
+        firstRowOfPlace.forEach((row, first) -> skipped.tie(row, first.toString()));
+    }
+
     private void compare(SheetFile.Line line, LoanPlaceCells.Found found) {
         LoanPlace place = found.before();
         PlaceChange change = places.computeIfAbsent(place, any -> new PlaceChange(line.row(), place, found.after()));
+        firstRowOfPlace.put(line.row(), change.row());
         int problems = cells.problemCount();
         Optional<LoanCells.Found> read = loanCells.read(line, place);
         if (cells.problemCount() > problems) {
@@ -87,9 +99,9 @@ final class LoanTable {
         if (change.loans().size() >= PLACE_LOANS_MAX) {
             cells.problem(line.row(), "", "a file has at most " + PLACE_LOANS_MAX + " loans of one place");
         }
-        Optional<String> skipped = read.flatMap(each -> whyLeftOut(place, each));
-        skipped.ifPresent(why -> conflicts.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
-        recordChange(line, change, read.filter(any -> skipped.isEmpty()));
+        Optional<String> leftOut = read.flatMap(each -> whyLeftOut(place, each));
+        leftOut.ifPresent(why -> conflicts.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
+        recordChange(line, change, read.filter(any -> leftOut.isEmpty()));
     }
 
     private void recordChange(SheetFile.Line line, PlaceChange change, Optional<LoanCells.Found> loan) {

@@ -3,6 +3,7 @@ package dlsms.feature.imports;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.Calendars;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SkippedRowsFile;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Result;
@@ -37,7 +38,10 @@ public final class MissingPeople {
 
     /** Refuses a table with any invalid row, because that row's person would wrongly appear to be missing. */
     private static List<User> missing(SheetFile.Table table, List<User> known) {
-        var rows = new CheckedRows<>(TABLE, table, known, Calendars.NONE);
+        if (SkippedRowsFile.isOne(table)) {
+            throw bad("this file has only the rows that an import has skipped, so it can't be the list of all people");
+        }
+        var rows = new CheckedRows<>(TABLE, table, known, Calendars.NONE, new SkippedRows(false));
         List<ImportReport.Problem> problems = rows.cells().problems();
         if (!problems.isEmpty()) {
             throw bad("row " + problems.getFirst().row() + ": "

@@ -169,9 +169,10 @@ final class NewReservations {
     /**
      * Pairs changed rows with the reservations that an earlier import made for them, the most certain pairs first.
      *
+     * @param mayChangePerson whether a seat and a start are enough for a pair
      * @return the reservations without a row, which the caller must either {@link #keep} or delete
      */
-    List<StoredReservation> match(Function<StoredReservation, String> branchOf) {
+    List<StoredReservation> match(Function<StoredReservation, String> branchOf, boolean mayChangePerson) {
         Set<String> seen = new HashSet<>();
         unmatched.stream()
                 .map(StoredReservation::id)
@@ -189,7 +190,8 @@ final class NewReservations {
         pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasNamedUserOf(entry)));
         // One person's cancellation and another's stay are two reservations.
         pair(stored -> atSeatAndStart(stored)
-                .filter(entry -> stored.isReplaceable()
+                .filter(entry -> mayChangePerson
+                        && stored.isReplaceable()
                         && (stored.hasOutcomeOf(entry) || !hasStatus && stored.hasUserOf(entry))));
         return unmatched;
     }

@@ -54,6 +54,10 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final Pattern COLON = Pattern.compile("[:：=]");
 
+    /** Matches the placeholders for a missing email address. */
+    private static final Pattern NO_ADDRESS =
+            Pattern.compile("[-–—/?.]*|none|null|n/?a|\\\\N|keine|无", Pattern.CASE_INSENSITIVE);
+
     private final int codeDays;
     private final Optional<AccountDates> dates;
 
@@ -119,6 +123,17 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
             repaired = text.equals(cell) ? repaired : repaired.with(column, text);
         }
         return repaired;
+    }
+
+    @Override
+    public Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
+        String email = line.cell(PeopleColumns.EMAIL);
+        if (NO_ADDRESS.matcher(email).matches()
+                || !PeopleColumns.repaired(ProfileField.EMAIL, email).isEmpty()) {
+            return Optional.empty();
+        }
+        String text = ImportReport.shortened("'" + email + "' is not an email address, and is ignored");
+        return Optional.of(new ImportReport.Conflict(line.row(), ImportReport.shortened(line.cell(ID)), text, false));
     }
 
     @Override

@@ -52,14 +52,20 @@ public final class ReservationImports {
      *
      * @param skipConflicts whether to leave out future rows that break a rule
      * @param removeMissing whether to delete reservations that were imported before their end and that the file lacks
+     *     in its period
+     * @param removeAllMissing whether to delete them outside its period too
      */
-    public record Choices(boolean skipConflicts, boolean removeMissing) {
+    public record Choices(boolean skipConflicts, boolean removeMissing, boolean removeAllMissing) {
 
         static final Choices USUAL = new Choices(false, false);
+
+        public Choices(boolean skipConflicts, boolean removeMissing) {
+            this(skipConflicts, removeMissing, false);
+        }
     }
 
     /**
-     * Imports the file, unless it contains any error.
+     * Imports the file, unless it contains an error that may not be skipped.
      *
      * @param validateOnly whether to validate only, without adding anything
      */
@@ -107,8 +113,11 @@ public final class ReservationImports {
 
     private record Preview(NewReservations rows, List<StoredReservation> withdrawn, ImportReport report) {}
 
+    /** @param isOutside whether it lies outside the period from the file's first start to its last end */
+    private record Missing(StoredReservation stored, boolean isOutside, boolean isDeleted) {}
+
     private Preview preview(ImportJob job, SheetFile.Table table, ReservationData known, Instant now, Choices choices) {
-        var cells = new TableRows(known.calendars());
+        var cells = job.cells(known.calendars());
         List<SeatSchedule> seats = known.seats().seats();
         var names = new KnownNames(
                 known.users(), seats.stream().map(SeatSchedule::seat).toList(), cells);
@@ -131,18 +140,21 @@ public final class ReservationImports {
                 isFullImport,
                 reader.hasStatus(),
                 reader.isOwnExport() ? Optional.of(new ExportedRows(known.users())) : Optional.empty());
-        List<StoredReservation> missing = compare(rows, known, totals, now, choices.removeMissing());
+        List<Missing> missing = compare(rows, known, now, choices, job.skipped());
         List<StoredReservation> withdrawn = Stream.concat(
-                        rows.outdated(), missing.stream().filter(any -> choices.removeMissing()))
+                        rows.outdated(),
+                        missing.stream().filter(Missing::isDeleted).map(Missing::stored))
                 .toList();
-        ImportReport.Review review =
-                new ReservationReview(rows, withdrawn, now, choices.skipConflicts()).run(job, cells);
+        ImportReport.Review review = new ReservationReview(rows, withdrawn, now, choices.skipConflicts())
+                .run(job, cells)
+                .withMissingOutside(
+                        (int) missing.stream().filter(Missing::isOutside).count());
         String tooOld = without(
                 read.size() - kept.size(),
                 "that are older than the " + known.retention().days() + " days for which history is kept");
         String counted = without(kept.size() - uncounted.size(), "of days that are in the totals already");
         String assumed = reader.hasStatus() ? "" : ", without a status column, so new rows count as confirmed";
-        Stream<ImportReport.Change> absent = missing.stream().map(each -> missing(each, known, choices));
+        Stream<ImportReport.Change> absent = missing.stream().map(each -> missing(each, known));
         return new Preview(
                 rows,
                 withdrawn,
@@ -164,8 +176,8 @@ public final class ReservationImports {
     }
 
     /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
-    private List<StoredReservation> compare(
-            NewReservations rows, ReservationData known, CountedDays totals, Instant now, boolean removes) {
+    private List<Missing> compare(
+            NewReservations rows, ReservationData known, Instant now, Choices choices, SkippedRows skipped) {
         if (rows.all().isEmpty()) {
             return List.of();
         }
@@ -174,25 +186,32 @@ public final class ReservationImports {
         long until = rows.all().stream().mapToLong(ReservationRow::end).max().orElseThrow();
         Set<String> branches =
                 rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
-        List<StoredReservation> missing = new ArrayList<>();
-        for (StoredReservation each : rows.match(stored -> known.seatOf(stored).branch())) {
-            boolean isMissing = each.wasOpen()
+        var totals = new CountedDays(gateway.machine().history(), known.calendars());
+        List<Missing> missing = new ArrayList<>();
+        // A row that was skipped for an overlap must not replace the row that was imported instead.
+        for (StoredReservation each :
+                rows.match(stored -> known.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
+            boolean isMissing = skipped.canFindMissing()
+                    && each.wasOpen()
                     && each.isReplaceable()
-                    && each.end() > first.start()
-                    && each.start() < until
+                    && each.end() > Math.min(first.start(), Micros.of(now))
                     && branches.contains(known.seatOf(each).branch())
                     && !totals.include(known.seatOf(each), each.slot());
+            boolean isOutside = each.end() <= first.start() || each.start() >= until;
+            boolean isDeleted = isMissing && (choices.removeAllMissing() || choices.removeMissing() && !isOutside);
             if (isMissing) {
-                missing.add(each);
+                missing.add(new Missing(each, isOutside, isDeleted));
             }
-            if (!isMissing || !removes) {
+            if (!isDeleted) {
                 rows.keep(each);
             }
         }
+        missing.sort(Comparator.comparing(Missing::isOutside)); // those that are deleted must be among the listed ones
         return missing;
     }
 
-    private static ImportReport.Change missing(StoredReservation stored, ReservationData known, Choices choices) {
+    private static ImportReport.Change missing(Missing missing, ReservationData known) {
+        StoredReservation stored = missing.stored();
         Seat seat = known.seatOf(stored);
         var start = stored.slot()
                 .start()
@@ -201,7 +220,9 @@ public final class ReservationImports {
                 0,
                 ImportReport.Kind.MISSING,
                 "reservation " + stored.number() + " at " + new SeatTable().title(seat),
-                start.toLocalDate() + " " + start.toLocalTime() + (choices.removeMissing() ? ", deleted" : ", kept"));
+                start.toLocalDate() + " " + start.toLocalTime()
+                        + (missing.isOutside() ? ", outside the file's period" : "")
+                        + (missing.isDeleted() ? ", deleted" : ", kept"));
     }
 
     private static ImportReport report(

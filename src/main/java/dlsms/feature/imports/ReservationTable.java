@@ -122,9 +122,13 @@ final class ReservationTable {
 
     /** Parses a row, or reports its problems and returns empty. */
     Optional<ReservationRow> read(SheetFile.Line line) {
+        if (cells.isSkipped(line)) {
+            return Optional.empty();
+        }
         int problems = cells.problemCount();
         Optional<User> user = people.isPresent() ? people.get().find(line) : names.user(line);
         Optional<Seat> seat = names.seat(line);
+        tie(line, user, seat);
         Optional<Status> status =
                 hasStatus ? ReservationColumns.status(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
         if (status.isEmpty()) {
@@ -139,6 +143,17 @@ final class ReservationTable {
         return slot(line, zone)
                 .flatMap(slot -> status.map(given -> entry(line, user, seat.get(), zone, slot, given)))
                 .filter(any -> cells.problemCount() == problems);
+    }
+
+    /** Ties the rows of one booking. If they were imported apart, the later one would replace the earlier one. */
+    private void tie(SheetFile.Line line, Optional<User> user, Optional<Seat> seat) {
+        if (!isNothing(line.cell(SOURCE_ID))) {
+            cells.tie(line, "id " + line.cell(SOURCE_ID));
+        } else if (user.isPresent() && seat.isPresent()) {
+            cells.tie(
+                    line,
+                    user.get().number() + " " + seat.get().number() + " " + line.cell(DATE) + " " + line.cell(START));
+        }
     }
 
     private ReservationRow entry(

@@ -35,7 +35,7 @@ record RuleImports(Gateway gateway, ImportQueue queue) {
     }
 
     private ImportReport take(ImportJob job, SheetFile.Table table, boolean validateOnly) {
-        var cells = new TableRows(Calendars.NONE);
+        var cells = job.cells(Calendars.NONE);
         var changes = new ChangeList();
         Map<RuleTable.Target, Map<String, String>> stored = new LinkedHashMap<>();
         job.read(RuleImports::all)
@@ -51,7 +51,10 @@ record RuleImports(Gateway gateway, ImportQueue queue) {
             String group = target.scope().group();
             String title =
                     target.title() + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
-            if (changes.compare(set.row(), title, stored.getOrDefault(target, Map.of()), wanted)) {
+            Map<String, String> before = stored.getOrDefault(target, Map.of());
+            if (!job.skipped().isEmpty() && !wanted.keySet().containsAll(before.keySet())) {
+                cells.problem(set.row(), "", target.title() + " would lose a rule that may be in a skipped row");
+            } else if (changes.compare(set.row(), title, before, wanted)) {
                 commands.add(command);
                 refusal(job, command).ifPresent(why -> cells.problem(set.row(), "", target.title() + ": " + why));
             }
@@ -61,7 +64,9 @@ record RuleImports(Gateway gateway, ImportQueue queue) {
                     .text());
         }
         stored.keySet().removeAll(sets.keySet());
-        stored.forEach((target, fields) -> changes.missing(target.title(), fields));
+        if (job.skipped().canFindMissing()) {
+            stored.forEach((target, fields) -> changes.missing(target.title(), fields));
+        }
         ImportReport report = changes.report(table, cells);
         if (validateOnly || !report.isValid()) {
             return report;

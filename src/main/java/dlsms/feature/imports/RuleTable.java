@@ -8,6 +8,7 @@ import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand.SetBookingRules;
 import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
 import dlsms.feature.settings.BookingSettings;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -97,7 +99,7 @@ final class RuleTable {
         var read = new RuleTable(table, job, cells);
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
-            if (read.sets.size() <= PlaceRecord.NUMBERS_MAX) { // the caller reports the limit
+            if (!cells.isSkipped(line) && read.sets.size() <= PlaceRecord.NUMBERS_MAX) { // the caller reports the limit
                 read.command(line).ifPresent(command -> read.add(line, command));
             }
         }
@@ -135,6 +137,12 @@ final class RuleTable {
                 weekdays(line),
                 cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse(""));
         var typed = new SetBookingRules(scope(line), values, terms);
+        Scope scope = typed.scope();
+        cells.tie(
+                line,
+                Stream.of(scope.branch(), scope.area(), scope.group())
+                                .map(TypedText::key)
+                                .toList() + " " + terms.days() + new TreeSet<>(terms.weekdays()));
         return cells.problemCount() == problems ? checked(line, typed) : Optional.empty();
     }
 

@@ -158,6 +158,14 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     }
 
     @Override
+    public Optional<String> whyIndivisible(SheetFile.Table file, List<Seat> known) {
+        return file.lines().size() > known.size() && ExportedSeats.isCompleteExport(file)
+                ? Optional.of(
+                        "no row of this export can be skipped, because the seats after it would get other numbers")
+                : Optional.empty();
+    }
+
+    @Override
     public SheetFile.Line repaired(SheetFile.Line line) {
         SheetFile.Line repaired = line;
         for (Column column : NUMERIC) {

@@ -2,6 +2,7 @@ package dlsms.feature.imports;
 
 import dlsms.core.rules.Decision;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
@@ -26,6 +27,7 @@ final class TableImport<W, R extends StateRecord> {
     private final List<ImportReport.Change> shown = new ArrayList<>();
     private final RowsByKey changedKeys = new RowsByKey(); // the keys of the records to add or change
     private final BitSet changedRows = new BitSet();
+    private final DisplacedCounter displaced = new DisplacedCounter();
     private int added;
     private int changed;
 
@@ -35,7 +37,7 @@ final class TableImport<W, R extends StateRecord> {
         this.file = file;
         this.calendars = job.read(SeatState::calendars);
         List<R> known = job.read(table::all);
-        this.rows = new CheckedRows<>(table, table.prepared(file, known), known, calendars);
+        this.rows = new CheckedRows<>(table, table.prepared(file, known), known, calendars, job.skipped());
     }
 
     /**
@@ -47,39 +49,67 @@ final class TableImport<W, R extends StateRecord> {
         List<R> known = job.read(table::all);
         Function<R, String> remarks = table.remarks(known);
         int total = rows.lines().size();
-        for (int from = 0; from < total; from += ImportJob.BATCH_ROWS) {
+        for (int from = 0; from < total; ) {
             job.at(ImportProgress.Step.CHECKING, from, total);
-            previewBatch(from, remarks);
+            from += previewBatch(from, remarks);
         }
         long count = known.stream().filter(table::counts).count() + added;
         TableRows cells = rows.cells();
         if (count > max) {
             cells.problem("there would be " + count + ", and " + max + " is the limit");
         }
-        List<R> missing = known.stream()
-                .filter(table.speaksOf(rows.lines()))
-                .filter(record -> table.isMissing(record) && rows.rowOf(record) == 0)
-                .toList();
+        if (job.skipped().canSkipMore()) {
+            table.whyIndivisible(file, known).ifPresent(cells::problem);
+        }
+        List<R> missing = !job.skipped().canFindMissing()
+                ? List.of()
+                : known.stream()
+                        .filter(table.speaksOf(rows.lines()))
+                        .filter(record -> table.isMissing(record) && rows.rowOf(record) == 0)
+                        .toList();
         missing.forEach(
                 record -> show(() -> new ImportReport.Change(0, ImportReport.Kind.MISSING, table.title(record), "")));
         var counts = new ImportReport.Counts(
                 added, changed, total - changedRows.cardinality(), missing.size(), cells.problemCount());
-        return ImportReport.checked(file.format(), file.ignored(), List.copyOf(shown), counts, cells.problems());
+        return ImportReport.checked(file.format(), file.ignored(), List.copyOf(shown), counts, cells.problems())
+                .with(warnings())
+                .with(displaced.counts());
     }
 
-    private void previewBatch(int from, Function<R, String> remarks) {
+    private ImportReport.Review warnings() {
+        List<ImportReport.Conflict> listed = new ArrayList<>();
+        int count = 0;
+        for (SheetFile.Line line : file.lines()) {
+            Optional<ImportReport.Conflict> warning =
+                    rows.cells().isSkipped(line) ? Optional.empty() : table.warning(line);
+            if (warning.isPresent() && ++count <= ImportReport.SHOWN_MAX) {
+                listed.add(warning.get());
+            }
+        }
+        return new ImportReport.Review(listed, count, 0, 0);
+    }
+
+    /** Returns the number of rows that it has checked. */
+    private int previewBatch(int from, Function<R, String> remarks) {
         Decision decision = job.decide(table.command(rows.batch(from)));
         if (decision.outcome() instanceof Outcome.Rejected why) {
             int row = why.item()
                     .map(item -> rows.lines().get(from + item - 1).row())
                     .orElse(0);
             rows.cells().problem(row, "", why.text());
+            if (why.refusal() == Refusal.LIMIT_REACHED) {
+                job.skipped().prevent();
+            }
+            // The rules stop at the first refused row. All such rows must be found if they are to be skipped.
+            return job.skipped().canSkipMore() ? why.item().orElseThrow() : ImportJob.BATCH_ROWS;
         }
+        displaced.add(job, decision);
         decision.events().stream()
                 .flatMap(event -> event.changed().stream())
                 .filter(event -> table.type().isInstance(event.record())) // skip side effects on other records
                 .forEach(event -> count(
                         event.before().map(table.type()::cast), table.type().cast(event.record()), remarks));
+        return ImportJob.BATCH_ROWS;
     }
 
     private void count(Optional<R> before, R after, Function<R, String> remarks) {
@@ -93,11 +123,7 @@ final class TableImport<W, R extends StateRecord> {
             changedRows.set(row);
             table.keys(after).forEach(key -> changedKeys.putIfAbsent(key, row));
         }
-        show(() -> new ImportReport.Change(
-                row,
-                before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED,
-                table.title(after),
-                (before.isEmpty() ? remarks.apply(after) : "") + differences(before, after)));
+        show(() -> change(row, before, after, before.isEmpty() ? remarks.apply(after) : ""));
     }
 
     private void show(Supplier<ImportReport.Change> change) {
@@ -106,20 +132,21 @@ final class TableImport<W, R extends StateRecord> {
         }
     }
 
-    private String differences(Optional<R> before, R after) {
+    private ImportReport.Change change(int row, Optional<R> before, R after, String remark) {
         List<ImportTable.Cell> cells = table.cells(after, calendars);
-        if (before.isEmpty()) {
-            return cells.stream()
-                    .filter(cell -> !cell.text().isEmpty())
-                    .map(cell -> cell.column() + ": " + cell.text())
-                    .collect(Collectors.joining(", "));
-        }
-        List<ImportTable.Cell> old = table.cells(before.get(), calendars);
-        return IntStream.range(0, cells.size())
-                .filter(at -> !old.get(at).equals(cells.get(at)))
-                .mapToObj(at -> cells.get(at).column() + ": " + old.get(at).text() + " → "
-                        + cells.get(at).text())
+        Optional<List<ImportTable.Cell>> old = before.map(record -> table.cells(record, calendars));
+        List<ImportReport.Field> fields = IntStream.range(0, cells.size())
+                .mapToObj(at -> new ImportReport.Field(
+                        cells.get(at).column(),
+                        old.map(all -> all.get(at).text()).orElse(""),
+                        cells.get(at).text()))
+                .filter(field -> !field.before().equals(field.after()))
+                .toList();
+        String differences = fields.stream()
+                .map(field -> field.name() + ": " + (before.isEmpty() ? "" : field.before() + " → ") + field.after())
                 .collect(Collectors.joining(", "));
+        var kind = before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED;
+        return new ImportReport.Change(row, kind, table.title(after), remark + differences, remark, fields);
     }
 
     /**

@@ -40,10 +40,27 @@ final class TableRows {
     private int problemCount;
 
     private final Calendars calendars;
+    private final SkippedRows skipped;
 
     /** @param calendars the source of each place's time zone */
     TableRows(Calendars calendars) {
+        this(calendars, new SkippedRows(false));
+    }
+
+    /** @param skipped receives all problems */
+    TableRows(Calendars calendars, SkippedRows skipped) {
         this.calendars = calendars;
+        this.skipped = skipped;
+    }
+
+    /** Returns whether the row must not be read. It still counts for what is inferred from the whole table. */
+    boolean isSkipped(SheetFile.Line line) {
+        return skipped.has(line);
+    }
+
+    /** Declares that the rows with the same key can only be imported together. */
+    void tie(SheetFile.Line line, String key) {
+        skipped.tie(line.row(), key);
     }
 
     /** Returns the first {@link ImportReport#SHOWN_MAX} problems, ordered by row. */
@@ -68,6 +85,7 @@ final class TableRows {
     void problem(int row, String column, String text) {
         problemCount += 1;
         problems.add(new ImportReport.Problem(row, column, ImportReport.shortened(text)));
+        skipped.note(problems.getLast());
         if (problems.size() > 2 * ImportReport.SHOWN_MAX) {
             keepFirstProblems();
         }

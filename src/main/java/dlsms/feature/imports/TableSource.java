@@ -1,9 +1,11 @@
 package dlsms.feature.imports;
 
+import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.ProductMapping;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.SkippedRowsFile;
 import dlsms.service.Failure;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -33,7 +35,7 @@ record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> is
                 ImportReport.unreadable(unreadable.why())
                         .with(new ImportReport.Columns(unreadable.titles(), reader.names(), List.of()));
             case SheetFile.Table table -> {
-                ImportReport report = work.apply(mapping.applyTo(table));
+                ImportReport report = importValidRows(job, table, work);
                 if (report.done() && (table.product().isPresent() || !mapping.equals(Mapping.NONE))) {
                     LOG.info(
                             "event=import-mapped kind={} product={} columns={} fixed={} words={}",
@@ -49,9 +51,45 @@ record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> is
         };
     }
 
+    /** Repeats an import, which changes nothing if it finds problems, until all invalid rows are skipped. */
+    private ImportReport importValidRows(
+            ImportJob job, SheetFile.Table table, Function<SheetFile.Table, ImportReport> work) {
+        SkippedRows skipped = job.skipped();
+        if (SkippedRowsFile.isOne(table)) {
+            skipped.setFileOfSkippedRows();
+        }
+        SheetFile.Table mapped = job.mapping().applyTo(table);
+        ImportReport report = work.apply(mapped);
+        ByteString file = ByteString.EMPTY;
+        while (!report.isValid() && skipped.canSkipMore()) {
+            Optional<String> refusal = skipped.endRound();
+            if (refusal.isPresent()) {
+                return report.withFileProblem(refusal.get());
+            }
+            // The next round may write, so the file must be known to fit before it.
+            Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
+            if (copy.isEmpty()) {
+                return report.withFileProblem(SkippedRowsFile.TOO_LARGE);
+            }
+            file = copy.get();
+            report = work.apply(mapped);
+        }
+        if (skipped.isEmpty() || !report.isValid()) {
+            return report;
+        }
+        if (report.done()) {
+            LOG.info("event=import-rows-skipped kind={} rows={}", kind, skipped.count());
+        }
+        return report.with(new ImportReport.Skipped(skipped.shown(), file), skipped.count());
+    }
+
+    private SheetReader readerWith(Mapping mapping) {
+        return reader.with(mapping, ProductMappings.of(kind));
+    }
+
     /** Finds the columns and skips the remark lines. The cells are still those of the file. */
     SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
-        SheetFile file = reader.with(mapping, ProductMappings.of(kind)).read(bytes, encoding);
+        SheetFile file = readerWith(mapping).read(bytes, encoding);
         return file instanceof SheetFile.Table table ? table.without(isNote) : file;
     }
 

@@ -13,7 +13,16 @@ import java.util.zip.CRC32C;
  *
  * @param encoding the character encoding of a text file; empty to detect it
  */
-public record Upload(ByteString file, String encoding, Mapping mapping) {
+public record Upload(ByteString file, String encoding, Mapping mapping, InvalidRows invalidRows) {
+
+    /** What an import does if some rows are invalid. */
+    public enum InvalidRows {
+        /** Nothing is imported. */
+        REFUSE,
+        /** The other rows are imported, and the report has the invalid ones as a workbook. */
+        SKIP_TO_XLSX,
+        SKIP_TO_CSV
+    }
 
     /** The maximum size of a file. 200,000 reservations with all columns take about 22 MiB as CSV. */
     public static final int FILE_BYTES_MAX = 32 << 20;
@@ -22,6 +31,10 @@ public record Upload(ByteString file, String encoding, Mapping mapping) {
 
     public Upload(ByteString file, String encoding) {
         this(file, encoding, Mapping.NONE);
+    }
+
+    public Upload(ByteString file, String encoding, Mapping mapping) {
+        this(file, encoding, mapping, InvalidRows.REFUSE);
     }
 
     /** Returns whether this is a short text. A workbook, which begins with "PK", may unpack to far more. */

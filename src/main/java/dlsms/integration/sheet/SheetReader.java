@@ -1,6 +1,7 @@
 package dlsms.integration.sheet;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -96,6 +98,30 @@ public final class SheetReader {
             return new SheetFile.Unreadable(e.getMessage());
         } catch (IOException e) {
             return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
+        }
+    }
+
+    /** Passes on the titles and the unchanged rows of a file from which this reader has read a table. */
+    void readAgain(
+            byte[] file,
+            Optional<Charset> encoding,
+            SheetFile.Table table,
+            Consumer<List<String>> titles,
+            Predicate<RawRows.Row> visitor) {
+        var budget = new ReadBudget();
+        try {
+            RawRows rows = (ZipParts.isArchive(file)
+                            ? XlsxWorkbook.sheets(file, budget)
+                            : CsvRows.of(file, encoding, budget))
+                    .stream()
+                            .filter(each -> table.format().startsWith(each.format()))
+                            .findFirst()
+                            .orElseThrow();
+            Header header = header(rows).orElseThrow();
+            titles.accept(header.top().titles());
+            header.readData(visitor);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the file could be read before", e);
         }
     }
 

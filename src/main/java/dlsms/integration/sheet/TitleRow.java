@@ -37,6 +37,7 @@ final class TitleRow {
         this.product = products.stream()
                 .filter(each -> keys.containsAll(each.titles()))
                 .findFirst();
+        assign(Map.of(SkippedRowsFile.REASON_TITLE, ""));
         this.absent = assign(mapping.columns());
         product.ifPresent(found -> {
             // Staff may have added a column under its own name, such as student_id.

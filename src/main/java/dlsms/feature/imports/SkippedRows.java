@@ -1,0 +1,138 @@
+package dlsms.feature.imports;
+
+import dlsms.integration.sheet.SheetFile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The rows that an import skips, with their reasons. The table is checked in rounds, each without the rows that had
+ * problems in an earlier one, so what is imported is valid without the skipped rows. Not thread-safe.
+ */
+final class SkippedRows {
+
+    static final int ROWS_MAX = 25_000;
+
+    private static final int ROUNDS_MAX = 20;
+
+    /** Only invalid periods in a table of opening hours can reach this limit. */
+    private static final int TIES_MAX = 500_000;
+
+    private final boolean isAllowed;
+    private final SortedMap<Integer, ImportReport.Problem> skipped = new TreeMap<>();
+    private boolean isFileOfSkippedRows;
+    private boolean hasFileProblem;
+    private int rounds;
+
+    // These belong to the current round.
+    private final SortedMap<Integer, ImportReport.Problem> found = new TreeMap<>();
+    private RowGroups groups = new RowGroups();
+    private int ties;
+
+    /** @param isAllowed false if any problem prevents the whole import */
+    SkippedRows(boolean isAllowed) {
+        this.isAllowed = isAllowed;
+    }
+
+    boolean isAllowed() {
+        return isAllowed;
+    }
+
+    boolean isEmpty() {
+        return skipped.isEmpty();
+    }
+
+    boolean has(SheetFile.Line line) {
+        return skipped.containsKey(line.row());
+    }
+
+    /** Records that the table consists of the rows that an earlier import has skipped. */
+    void setFileOfSkippedRows() {
+        isFileOfSkippedRows = true;
+    }
+
+    boolean isFileOfSkippedRows() {
+        return isFileOfSkippedRows;
+    }
+
+    /** Returns false if a record may be in a row that is not read, so that nothing may count as missing. */
+    boolean canFindMissing() {
+        return skipped.isEmpty() && !isFileOfSkippedRows;
+    }
+
+    /** Records a problem. One that is still reported after its row was skipped concerns the whole file. */
+    void note(ImportReport.Problem problem) {
+        if (problem.row() == 0 || skipped.containsKey(problem.row())) {
+            prevent();
+        } else if (isAllowed && found.size() <= ROWS_MAX) {
+            found.merge(problem.row(), problem, SkippedRows::joined);
+        }
+    }
+
+    private static ImportReport.Problem joined(ImportReport.Problem first, ImportReport.Problem next) {
+        return new ImportReport.Problem(
+                first.row(), first.column(), ImportReport.shortened(first.text() + "; " + withColumn(next)));
+    }
+
+    private static String withColumn(ImportReport.Problem problem) {
+        return (problem.column().isEmpty() ? "" : problem.column() + ": ") + problem.text();
+    }
+
+    /** Records that skipping rows can't solve a problem. */
+    void prevent() {
+        hasFileProblem = true;
+    }
+
+    /** Declares for this round that the rows with the same key are either all imported or all skipped. */
+    void tie(int row, String key) {
+        if (isAllowed && ++ties <= TIES_MAX) {
+            groups.add(row, key);
+        }
+    }
+
+    /** Returns whether the round has found problems, and all of them are in rows that can be skipped. */
+    boolean canSkipMore() {
+        return !hasFileProblem && !found.isEmpty();
+    }
+
+    /** Skips the rows with problems and those that are tied to them. Returns the refusal if this exceeds a limit. */
+    Optional<String> endRound() {
+        Map<Integer, Integer> causes = new HashMap<>();
+        found.keySet().forEach(row -> causes.putIfAbsent(groups.groupOf(row), row));
+        skipped.putAll(found);
+        for (int row : groups.tiedRows()) {
+            Integer cause = causes.get(groups.groupOf(row));
+            if (cause != null) {
+                skipped.putIfAbsent(
+                        row, new ImportReport.Problem(row, "", "can be imported only together with row " + cause));
+            }
+        }
+        boolean isTooTangled = ++rounds > ROUNDS_MAX || ties > TIES_MAX;
+        found.clear();
+        groups = new RowGroups();
+        ties = 0;
+        if (skipped.size() > ROWS_MAX) {
+            return Optional.of("more than " + ROWS_MAX + " rows would be skipped (limit skippedRowsMax)");
+        }
+        return isTooTangled
+                ? Optional.of("too many of the invalid rows depend on each other (limit skipRoundsMax)")
+                : Optional.empty();
+    }
+
+    int count() {
+        return skipped.size();
+    }
+
+    /** Returns the first {@link ImportReport#SHOWN_MAX} reasons. */
+    List<ImportReport.Problem> shown() {
+        return skipped.values().stream().limit(ImportReport.SHOWN_MAX).toList();
+    }
+
+    /** Returns the reason for the file of skipped rows, or empty if the row is not skipped. */
+    Optional<String> reason(int row) {
+        return Optional.ofNullable(skipped.get(row)).map(problem -> "Row " + row + ": " + withColumn(problem));
+    }
+}

@@ -1,0 +1,96 @@
+package dlsms.integration.sheet;
+
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Copies some rows of an uploaded table to a new file, with a reason in a last column. The titles and cells stay as they
+ * were, so the copy is read with the same mapping. Not thread-safe.
+ */
+public final class SkippedRowsFile {
+
+    /** The title of the reasons. Readers ignore this column. */
+    static final String REASON_TITLE = "import_problem";
+
+    private static final int CHARS_MAX = 12_000_000;
+
+    public static final String TOO_LARGE =
+            "the skipped rows have more than " + CHARS_MAX + " characters (limit skippedCharsMax)";
+
+    /** No cell contains a tab, because {@link CellText#read} replaces it. */
+    private static final String SEPARATOR = "\t";
+
+    private final IntFunction<Optional<String>> reasons;
+    private final List<CopiedRow> rows = new ArrayList<>();
+    private List<String> titles = List.of();
+    private int width;
+    private long chars;
+
+    /** @param cells the joined cells, which take far less memory than a list */
+    private record CopiedRow(String cells, String reason) {}
+
+    /** @param reasons gives the reason for each row number that is to be copied */
+    public SkippedRowsFile(IntFunction<Optional<String>> reasons) {
+        this.reasons = reasons;
+    }
+
+    /** Returns whether a table was read from such a file. */
+    public static boolean isOne(SheetFile.Table table) {
+        return table.titles().containsKey(REASON_TITLE);
+    }
+
+    /**
+     * Returns the new file, or empty if it would be {@link #TOO_LARGE}. Must be called once.
+     *
+     * @param table what the reader has made of the file
+     * @param excel true for an Excel file, false for CSV
+     */
+    public Optional<byte[]> copy(
+            SheetReader reader, byte[] file, Optional<Charset> encoding, SheetFile.Table table, boolean excel) {
+        reader.readAgain(file, encoding, table, found -> titles = found, this::add);
+        width = Math.max(width, titles.size());
+        if (chars + (long) width * rows.size() > CHARS_MAX) {
+            return Optional.empty();
+        }
+        Stream<List<String>> all = Stream.concat(
+                Stream.of(withReason(titles, REASON_TITLE)),
+                rows.stream().map(row -> withReason(Arrays.asList(row.cells().split(SEPARATOR)), row.reason())));
+        return Optional.of(
+                SheetWriter.file((excel ? all.map(SkippedRowsFile::escapedForWorkbook) : all)::iterator, excel));
+    }
+
+    private boolean add(RawRows.Row row) {
+        reasons.apply(row.number()).ifPresent(reason -> {
+            var copied = new CopiedRow(String.join(SEPARATOR, row.cells()), reason);
+            rows.add(copied);
+            width = Math.max(width, row.cells().size());
+            chars += copied.cells().length() + reason.length();
+        });
+        return chars <= CHARS_MAX;
+    }
+
+    /** The reason replaces that of an earlier import. It is not the first column, which may be known by its position. */
+    private List<String> withReason(List<String> cells, String reason) {
+        int place = titles.contains(REASON_TITLE) ? titles.indexOf(REASON_TITLE) : width;
+        List<String> all = new ArrayList<>(cells);
+        while (all.size() <= place) {
+            all.add("");
+        }
+        all.set(place, reason);
+        return all;
+    }
+
+    /** A workbook needs no protection against formulas, but reading it would change a few texts from a CSV file. */
+    private static List<String> escapedForWorkbook(List<String> cells) {
+        return cells.stream()
+                .map(text -> XlsxCell.ofText(text).equals(text)
+                        ? text
+                        : CellText.written(text).replace("_x", "_\u2060x") + "\u2060")
+                .toList();
+    }
+}
