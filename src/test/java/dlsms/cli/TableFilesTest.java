@@ -35,6 +35,28 @@ class TableFilesTest {
                                     "--yes")
                             .out())
                     .contains("Main Library, Loft, R1", "closed: yes", "0 problems: done");
+            skipsInvalidRows(node, folder);
         }
+    }
+
+    private static void skipsInvalidRows(NodeAtHand node, Path folder) throws Exception {
+        String file = Files.writeString(
+                        folder.resolve("more.csv"), "branch,area,label,power\nOak,Hall,A1,yes\nOak,Hall,A2,maybe")
+                .toString();
+        Path skipped = folder.resolve("skipped.csv");
+        assertThat(node.type("seat", "import", file, "--yes").err()).contains("--skip-invalid");
+        assertThat(node.type("seat", "import", file, "--skip-invalid=" + skipped)
+                        .out())
+                .contains("1 rows skipped");
+        assertThat(skipped).doesNotExist();
+        assertThat(node.type("seat", "import", file, "--skip-invalid=" + skipped, "--yes")
+                        .out())
+                .contains("1 new", "done");
+        assertThat(node.type("seat", "import", file, "--skip-invalid=" + skipped, "--yes")
+                        .err())
+                .contains("can't make");
+        Files.writeString(skipped, Files.readString(skipped).replace("maybe", "no"));
+        assertThat(node.type("seat", "import", skipped.toString(), "--yes").out())
+                .contains("A2", "1 new", "done");
     }
 }

@@ -56,6 +56,10 @@ record TextFile(byte[] file, int start, Charset charset) {
                 .or(() -> unmarked(file, StandardCharsets.UTF_16BE, 0));
     }
 
+    static boolean hasUtf8Mark(byte[] file) {
+        return marked(file, StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF).isPresent();
+    }
+
     /** Opens the text. Bytes that can't be decoded become {@link CellText#BROKEN}. */
     Reader open() {
         return new InputStreamReader(new ByteArrayInputStream(file, start, file.length - start), charset);

@@ -86,11 +86,11 @@ const names = {
   group_room: 'staff.has-group_room',
 };
 
-const yesOrNo = ['active', 'closed', 'retired', 'blocked', 'power', 'monitor', 'window', 'quiet', 'accessible',
+export const yesOrNo = ['active', 'closed', 'retired', 'blocked', 'power', 'monitor', 'window', 'quiet', 'accessible',
   'standing', 'group_room', 'out_of_order'];
 
 /** @param {string} column */
-function nameOf(column) {
+export function nameOf(column) {
   const days = column.split('_to_').map((day) => weekdays.findIndex((each) => each === day.toUpperCase()));
   return names[column] ? say(names[column]) : days.includes(-1) ? column : days.map((at) => weekdayName(at)).join('–');
 }
@@ -100,7 +100,7 @@ function nameOf(column) {
  * @param {string} kind
  * @param {string} column
  */
-function meanings(kind, column) {
+export function meanings(kind, column) {
   if (column === 'kind') {
     return [{ id: 'locker', text: say('lending.kind-LOCKER') }, { id: 'carrel', text: say('lending.kind-CARREL') },
       { id: 'seat', text: say('lending.kind-SEAT') }];

@@ -2,7 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, say } from '../../words.js';
+import { effects } from '../change-preview.js';
 import { save } from '../parts.js';
+import { ruleLabel } from '../settings/rule-catalogue.js';
+import { meanings, nameOf, yesOrNo } from './mapping.js';
 import { summary } from './recent.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
@@ -10,24 +13,63 @@ import { summary } from './recent.js';
 
 const rowsShownMax = 200;
 
+/** The column of reasons in a file of skipped rows. */
+export const reasonTitle = 'import_problem';
+
 /** @param {ImportReport} report */
 export const overview = (report) => html`
   <p><b>${summary(report)}</b> <span class="small">${report.format}</span></p>
-  ${report.ignored_columns?.length ? html`
-    <p class="small">${say('staff.ignored', { columns: report.ignored_columns.join(', ') })}</p>` : nothing}
+  ${ignored(report.ignored_columns?.filter((title) => title !== reasonTitle))}
+  ${report.draw_entry_count || report.waitlist_entry_count || report.offer_count ? effects([report]) : nothing}
   ${report.nameless ? html`<p>${count('transfer.nameless', report.nameless)}</p>` : nothing}
-  ${report.problem_count ? problemList(report) : nothing}
-  ${table('changes', say('staff.preview'), (report.rows ?? []).filter((each) => each.change !== 'MISSING')
-    .map((each) => ({ ...each, effect: say(each.change === 'ADDED' ? 'staff.new' : 'staff.changed') })))}`;
+  ${report.problem_count ? problemList(report) : nothing}`;
 
-/** @param {ImportReport} report */
-export const conflictList = ({ conflicts = [], conflict_count: total = 0 }) =>
-  reviewList('conflicts', count('transfer.conflicts', total), conflicts.map((each) => (
+/** @param {string[]} [titles] */
+const ignored = (titles) => (titles?.length
+  ? html`<p class="small">${say('staff.ignored', { columns: titles.join(', ') })}</p>` : nothing);
+
+/** @param {string} kind @param {ImportReport} report */
+export const changeList = (kind, { rows = [] }) => table('changes', say('staff.preview'),
+  rows.filter((each) => each.change !== 'MISSING').map((each) => (
+    { ...each, effect: say(each.change === 'ADDED' ? 'staff.new' : 'staff.changed'), details: details(kind, each) })));
+
+/**
+ * Describes a row's values with the names that the other pages use.
+ * @param {string} kind @param {import('../desk.js').Schemas['ImportedRow']} row
+ */
+function details(kind, { change, fields = [], remark = '', details: text = '' }) {
+  const described = fields
+    .filter(({ name = '', new_value: next }) => change === 'CHANGED' || next !== 'no' || !yesOrNo.includes(name))
+    .map(({ name = '', old_value: old = '', new_value: next = '' }) => {
+      const isRule = kind === 'bookingRules' && name !== 'explanation';
+      const choices = meanings(kind, isRule ? 'active' : name); // a rule may be yes or no
+      const shown = (/** @type {string} */ value) => choices.find((each) => each.id === value)?.text ?? (value || '–');
+      const before = change === 'CHANGED' ? `${shown(old)} → ` : '';
+      return `${isRule ? ruleLabel(name) : nameOf(name)}: ${before}${shown(next)}`;
+    });
+  return fields.length ? remark + described.join(', ') : text;
+}
+
+/** @param {ImportReport} report @param {() => void} download */
+export function skippedList({ skipped_rows: rows = [], skipped_count: total = 0 }, download) {
+  const title = count('transfer.skipped', total);
+  return html`
+    <div class="row review"><h3 class="grow">${title}</h3>
+      <button type="button" name="save-skipped" @click=${download}>${say('transfer.save-skipped')}</button></div>
+    <p class="small">${say('transfer.skipped-how')}</p>
+    ${table('skipped', title, rows.map(({ row, column = '', text }) => (
+      { row, title: nameOf(column), effect: '', details: text })))}`;
+}
+
+/** @param {string} kind @param {ImportReport} report */
+export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }) => reviewList('conflicts',
+  count(kind === 'users' ? 'transfer.warnings' : 'transfer.conflicts', total), conflicts.map((each) => (
     { ...each, effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'), details: each.text })));
 
-/** @param {ImportReport} report */
-export const missingList = ({ rows = [], missing = 0 }) => reviewList('missing', count('transfer.missing', missing),
-  rows.filter((each) => each.change === 'MISSING').map((each) => ({ ...each, effect: '' })));
+/** @param {string} kind @param {ImportReport} report */
+export const missingList = (kind, { rows = [], missing = 0 }) =>
+  reviewList('missing', count('transfer.missing', missing), rows.filter((each) => each.change === 'MISSING')
+    .map((each) => ({ ...each, effect: '', details: details(kind, each) })));
 
 /** @param {string} name @param {string} title @param {Line[]} lines */
 function reviewList(name, title, lines) {
@@ -45,7 +87,7 @@ const problemList = (report) => html`
     : count('staff.wrong', report.problem_count ?? 0)}</b>
     <ul class="hit">${report.problems?.slice(0, rowsShownMax).map((each) => html`<li>
       ${each.row ? say('staff.row', { row: each.row }) : ''}
-      ${each.text?.includes(each.column ?? '') ? '' : each.column} ${each.text}</li>`)}</ul></div>`;
+      ${each.column ? `${nameOf(each.column)}:` : ''} ${each.text}</li>`)}</ul></div>`;
 
 /**
  * Whether any problem is caused by a column that has not been mapped yet.

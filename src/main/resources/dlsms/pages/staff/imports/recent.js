@@ -2,18 +2,19 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { locale, say } from '../../words.js';
+import { count, locale, say } from '../../words.js';
 import { attempt, desk, show } from '../desk.js';
 import { isRunning, pause, progressBar, progressOf } from './upload.js';
 
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
-/** @typedef {{added?: number, changed?: number, unchanged?: number}} Counts */
+/** @typedef {{added?: number, changed?: number, unchanged?: number, skipped_count?: number}} Counts */
 
 /**
  * @typedef {object} Recent
  * @property {string} id
  * @property {string} name the file's name
  * @property {number} time
+ * @property {import('./mapping.js').Mapping} [mapping] is needed again for the file of skipped rows
  * @property {Counts} [counts] set once the import is known to be done
  * @property {import('./upload.js').Progress} [progress] not stored
  */
@@ -32,22 +33,26 @@ const load = (kind) => JSON.parse(localStorage.getItem(storageKey(kind)) ?? '[]'
 /** @param {string} kind @param {Recent[]} imports */
 const store = (kind, imports) => localStorage.setItem(storageKey(kind), JSON.stringify(imports.slice(0, keptMax)));
 
-/** @param {string} kind @param {string} id @param {string} name */
-export function recordStart(kind, id, name) {
-  store(kind, [{ id, name, time: Date.now() }, ...load(kind).filter((each) => each.id !== id)]);
+/** @param {string} kind @param {string} id @param {string} name @param {Recent['mapping']} mapping */
+export function recordStart(kind, id, name, mapping) {
+  store(kind, [{ id, name, mapping, time: Date.now() }, ...load(kind).filter((each) => each.id !== id)]);
 }
 
 /** @param {string} kind @param {string} id @param {Counts} counts */
-export function recordEnd(kind, id, { added, changed, unchanged }) {
-  store(kind, load(kind).map((each) => (each.id === id ? { ...each, counts: { added, changed, unchanged } } : each)));
+export function recordEnd(kind, id, { added, changed, unchanged, skipped_count: skipped }) {
+  const counts = { added, changed, unchanged, skipped_count: skipped };
+  store(kind, load(kind).map((each) => (each.id === id ? { ...each, counts } : each)));
 }
+
+/** @param {string} kind */
+export const mappingOfSkippedRows = (kind) => load(kind).find((each) => each.mapping)?.mapping;
 
 /** @param {string} kind */
 export const lastFinished = (kind) => load(kind).find((each) => each.counts);
 
 /** @param {Counts} counts */
-export const summary = ({ added = 0, changed = 0, unchanged = 0 }) =>
-  say('staff.import-sum', { added, changed, unchanged });
+export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: skipped = 0 }) =>
+  say('staff.import-sum', { added, changed, unchanged }) + (skipped ? ` · ${count('transfer.skipped', skipped)}` : '');
 
 /**
  * Returns the view of the latest imports for the open dialog, and follows those that are still running.

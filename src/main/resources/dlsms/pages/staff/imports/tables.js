@@ -2,18 +2,22 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { key } from '../../api.js';
-import { say } from '../../words.js';
+import { saveFile } from '../../save-file.js';
+import { count, say } from '../../words.js';
 import { attempt, close, desk, open, refreshBranches, show, worksEverywhere } from '../desk.js';
 import { box, form } from '../parts.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
-import { conflictList, missingList, overview } from './preview.js';
-import { recentImports, recordEnd, recordStart, summary } from './recent.js';
+import { changeList, conflictList, missingList, overview, reasonTitle, skippedList } from './preview.js';
+import { mappingOfSkippedRows, recentImports, recordEnd, recordStart, summary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours' | 'bookingRules' | 'loans' | 'reservations'} Kind */
-/** @typedef {{cancel_reservations?: boolean, skip_conflicts?: boolean, remove_missing?: boolean}} Options */
+/**
+ * @typedef {{cancel_reservations?: boolean, skip_conflicts?: boolean, skip_invalid_rows?: boolean,
+ *   remove_missing?: boolean, remove_all_missing?: boolean}} Options
+ */
 
 /**
  * @param {Kind} kind
@@ -33,6 +37,13 @@ export function importTable(kind, done) {
   let options = {};
   /** The time zone to propose, if the file may create branches. */
   let zone = '';
+  /** The skipped rows that staff have downloaded, so that the import needn't save them again. */
+  let savedRows = '';
+  const saveSkipped = (/** @type {ImportReport} */ { skipped_rows: rows, skipped_rows_file: content = '' }) => {
+    savedRows = JSON.stringify(rows);
+    saveFile(`${fileName.replace(/(-skipped)?\.\w+$/, '')}-skipped.xlsx`,
+      new Blob([Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0))]));
+  };
   const recent = recentImports(kind, (accounts) => {
     close();
     done({ new_accounts: accounts });
@@ -47,12 +58,17 @@ export function importTable(kind, done) {
     reportMapping = mapping;
     show(); // removes the controls of the previous file
     options = {};
+    savedRows = '';
     if (input.files?.[0]) {
       importId = key();
       fileName = input.files[0].name;
       file = await readTable(input.files[0]);
       zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
       report = await send(true);
+      if (report?.columns?.some((each) => each.title === reasonTitle)) {
+        mapping = mappingOfSkippedRows(kind) ?? mapping;
+        await updatePreview();
+      }
     }
   });
   const updatePreview = async () => {
@@ -70,27 +86,36 @@ export function importTable(kind, done) {
     }
     return reportMapping !== mapping && attempt(updatePreview);
   };
-  /** @param {keyof Options} name @param {import('../../words.js').Text} label */
-  const option = (name, label) => box(say(label), name, options[name], (event) => {
+  /** @param {keyof Options} name @param {string} label */
+  const option = (name, label) => box(label, name, options[name], (event) => {
     const { checked } = /** @type {HTMLInputElement} */ (event.target);
     return attempt(async () => {
       options[name] = checked;
       report = await send(true);
     });
   });
+  const skipping = (/** @type {ImportReport} */ shown) => [
+    options.skip_invalid_rows || (shown.problem_count && shown.problems?.every((each) => each.row))
+      ? option('skip_invalid_rows', say('transfer.skip-invalid')) : nothing,
+    shown.skipped_count ? skippedList(shown, () => saveSkipped(shown)) : nothing];
+  const removing = (/** @type {ImportReport} */ { missing = 0, missing_outside_period: outside = 0 }) => [
+    missing > outside
+      ? option('remove_missing', say(outside ? 'transfer.remove-in-period' : 'transfer.remove-missing')) : nothing,
+    outside ? option('remove_all_missing', count('transfer.remove-all', outside)) : nothing];
   const view = (/** @type {typeof mapping} */ shownMapping) => form(say(`staff.import-${kind}`), html`
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
     ${file ? progressBar() : recent()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
-    ${report ? overview(report) : nothing}
-    ${report?.conflict_count ? conflictList(report) : nothing}
-    ${report?.conflict_count && kind === 'reservations' ? option('skip_conflicts', 'transfer.skip-conflicts') : nothing}
+    ${report ? [overview(report), skipping(report), changeList(kind, report)] : nothing}
+    ${report?.conflict_count ? conflictList(kind, report) : nothing}
+    ${report?.conflict_count && kind === 'reservations'
+      ? option('skip_conflicts', say('transfer.skip-conflicts')) : nothing}
     ${report?.missing && ['reservations', 'loans'].includes(kind)
-      ? [missingList(report), option('remove_missing', 'transfer.remove-missing')] : nothing}
+      ? [missingList(kind, report), removing(report)] : nothing}
     ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
-    ${kind === 'openingHours' && report ? option('cancel_reservations', 'staff.cancel-those') : nothing}`,
+    ${kind === 'openingHours' && report ? option('cancel_reservations', say('staff.cancel-those')) : nothing}`,
   report && !report.problem_count && hasWork(report, options) ? {
     text: say('staff.import'),
     send: async (values) => {
@@ -102,7 +127,7 @@ export function importTable(kind, done) {
         await refreshBranches(); // a branch that a colleague has added must not count as new
       }
       const previewed = report;
-      recordStart(kind, importId, fileName);
+      recordStart(kind, importId, fileName, previewed?.skipped_count ? mapping : undefined);
       const made = await send(false, importId);
       if (!made?.done) {
         report = made;
@@ -111,6 +136,10 @@ export function importTable(kind, done) {
       }
       // After a retry on another node, the report covers only the rows that were left.
       const whole = previewed && made.unchanged > (previewed.unchanged ?? 0) ? previewed : made;
+      const withFile = made.skipped_rows_file ? made : previewed; // the answer to a retry has none
+      if (withFile?.skipped_rows_file && JSON.stringify(withFile.skipped_rows) !== savedRows) {
+        saveSkipped(withFile);
+      }
       recordEnd(kind, importId, whole);
       desk.said = summary(whole);
       if (kind === 'seats') {
@@ -129,4 +158,5 @@ export function importTable(kind, done) {
  * @param {ImportReport} report @param {Options} options
  */
 const hasWork = (report, options) => Boolean(
-  report.added || report.changed || report.left_out || (options.remove_missing && report.missing));
+  report.added || report.changed || report.left_out || (options.remove_all_missing && report.missing)
+  || (options.remove_missing && (report.missing ?? 0) > (report.missing_outside_period ?? 0)));

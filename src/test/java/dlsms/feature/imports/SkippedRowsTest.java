@@ -1,0 +1,264 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports the valid rows of each kind of table, and then the corrected file of the others. */
+class SkippedRowsTest {
+
+    private static final String SKIP = "'skip_invalid_rows':true,'skipped_rows_format':'CSV'";
+    private static final String BOOKINGS = "student_id,label,start,end,checked_in,source_id\n";
+
+    private WebNode node;
+    private JsonCalls staff;
+    private TableCalls tables;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.withSampleData(folder);
+        staff = JsonCalls.staff(node);
+        tables = new TableCalls(staff);
+        tables.take("seats", "branch,area,label\nOak,Hall,R1\nOak,Hall,R2\nElm,Hall,E1");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void oddRowsOfAHistoryAreSkippedAndGoInOnceCorrected() {
+        String history = BOOKINGS
+                + IntStream.range(10, 27)
+                        .mapToObj(ago -> booking("", "R1", -ago, ","))
+                        .collect(Collectors.joining())
+                + ",R1," + day(-8) + " 09:00," + day(-6) + " 17:00,,\n"
+                + booking("", "Old Room", -5, ",")
+                + booking("", "R1", -4, "11:03,")
+                + booking("S2021001", "R1", -10, ",");
+        assertThat(take("reservations", history, "'skip_conflicts':true")
+                        .get("done")
+                        .getAsBoolean())
+                .isFalse();
+
+        JsonObject report = take("reservations", history, SKIP);
+        assertThat(skippedRows(report)).containsExactly(19, 20, 21, 22);
+        assertThat(tables.rows("reservations")).hasSize(17);
+        assertThat(file(report)).contains("source_id,import_problem", "Row 21: checked_in: '11:03' is after the end");
+
+        // The overlapping row must not replace the one that was imported instead.
+        JsonObject uncorrected = take("reservations", file(report), SKIP);
+        assertThat(skippedRows(uncorrected)).hasSize(4);
+        assertThat(file(uncorrected)).containsOnlyOnce("import_problem").doesNotContain("Row 21");
+
+        String corrected = file(report)
+                .replace(day(-6) + " 17:00,", day(-8) + " 17:00,")
+                .replace("Old Room", "R2")
+                .replace("11:03", "09:03")
+                .replace("S2021001,R1", "S2021001,R2");
+        assertThat(tables.take("reservations", corrected)).contains("\"added\":4", "\"done\":true");
+        take("reservations", history, SKIP);
+        assertThat(tables.rows("reservations")).hasSize(21);
+    }
+
+    @Test
+    void skippedRowsCauseNoRemoval() {
+        String first = booking("S2021001", "R1", 2, ",1");
+        String last = booking("S2021001", "R1", 4, ",3");
+        tables.take("reservations", BOOKINGS + first + booking("S2021001", "R1", 3, ",2") + last);
+        List<String> before = tables.rows("reservations");
+        String removing = SKIP + ",'remove_all_missing':true";
+
+        JsonObject report =
+                take("reservations", BOOKINGS + first + booking("S2021001", "R9", 3, ",2") + last, removing);
+        assertThat(skippedRows(report)).containsExactly(3);
+        assertThat(take("reservations", file(report).replace("R9", "R1"), removing)
+                        .toString())
+                .contains("\"missing\":0");
+        assertThat(tables.rows("reservations")).hasSize(3).isEqualTo(before);
+    }
+
+    @Test
+    void skippedCorrectionKeepsItsReservationAndRowsOfOneBookingStayTogether() {
+        String both = BOOKINGS + booking("", "R1", -2, ",1") + booking("S2021001", "R2", -2, ",2");
+        tables.take("reservations", both);
+        List<String> before = tables.rows("reservations");
+        String series = booking("", "R1", -5, ",7") + booking("", "R1", -4, "12:00,7");
+        JsonObject report = take("reservations", both.replace("R2", "R1") + series, SKIP);
+        assertThat(skippedRows(report)).containsExactly(3, 4, 5);
+        assertThat(file(report)).contains("only together with row 5");
+        assertThat(tables.rows("reservations")).isEqualTo(before);
+    }
+
+    @Test
+    void datesAreReadInTheOrderThatASkippedRowShows() {
+        String table = "label,start,end\nR1,03/04/2025 09:00,10:00\nR9,25/04/2025 09:00,10:00";
+        assertThat(skippedRows(take("reservations", table, SKIP))).containsExactly(3);
+        assertThat(tables.rows("reservations")).singleElement().asString().contains("2025-04-03");
+    }
+
+    @Test
+    void bookingsOutsideTheFilesPeriodAreListedAndDeletedOnlyForACompleteFile() {
+        String kept = BOOKINGS + booking("S2021001", "R1", 5, ",");
+        tables.take("reservations", kept + booking("S2021001", "R1", 2, ",") + booking("S2021001", "R1", 37, ","));
+        assertThat(tables.take("reservations", kept, "remove_missing"))
+                .contains("\"missing\":2", "\"missing_outside_period\":2", "period, kept");
+        assertThat(tables.rows("reservations")).hasSize(3);
+        assertThat(tables.take("reservations", kept, "remove_all_missing")).contains("period, deleted");
+        assertThat(tables.rows("reservations")).hasSize(1);
+    }
+
+    @Test
+    void fileOfAnotherProductIsRecognisedAndMappedAgain() {
+        String mapping = SKIP + ",'encoding':'windows-1252','fixed_values':{'branch':'Oak'}";
+        String table = "Report\nSpace Name;From Date;From Time;To Time;Status;Notes\n" + "R1;" + day(-3)
+                + ";9:00am;10:00am;Confirmed;\nR9;" + day(-3) + ";9:00am;10:00am;Confirmed;für Gäste";
+        JsonObject report = take("reservations", table.getBytes(Charset.forName("windows-1252")), mapping);
+        assertThat(file(take("reservations", file(report), mapping))).contains("für Gäste");
+        assertThat(take("reservations", file(report).replace("R9", "R2"), mapping)
+                        .toString())
+                .contains("exported by LibCal", "\"added\":1", "\"done\":true");
+    }
+
+    @Test
+    void textStaysTextAndIsReadBackUnchanged() {
+        String cells = "007,'=1+1,'@x,''=y,\"'=\"\"007\"\"\",a;\u2060=b,2026-11-03T09:00:45,_x000A_,maybe";
+        String table = "student_id,name,a,b,c,d,e,f,blocked\n"
+                + cells.replace("'=1", "=1").replace("\u2060", "");
+        assertThat(file(take("users", table, SKIP))).contains(cells);
+        byte[] workbook = bytes(take("users", table, "'skip_invalid_rows':true"));
+        assertThat(workbook).startsWith('P', 'K');
+        assertThat(file(take("users", workbook, SKIP))).contains(cells);
+    }
+
+    @Test
+    void peopleAreImportedWithoutDuplicatesAndWithAWarningForAnIgnoredAddress() {
+        String table = "student_id,name,email\nN1,Ann,ann.uni.example\nN1,Ben,\nN2,Cem,cem@\nN3,Dan,n/a";
+        JsonObject report = take("users", table, SKIP);
+        assertThat(skippedRows(report)).containsExactly(3, 4);
+        assertThat(report.getAsJsonArray("new_accounts")).hasSize(2);
+        assertThat(report.toString())
+                .contains("\"conflict_count\":1", "'ann.uni.example' is not an email address", "\"missing\":0")
+                .contains("{\"name\":\"name\",\"old_value\":\"\",\"new_value\":\"Ann\"}");
+        String others = Base64.getEncoder().encodeToString(bytes(report));
+        assertThat(staff.send("POST /v1/users:findMissing", "{'file':'" + others + "'}")
+                        .body())
+                .contains("only the rows that an import has skipped");
+    }
+
+    @Test
+    void everySeatThatTheRulesRefuseIsSkipped() {
+        String unknown =
+                IntStream.range(900, 930).mapToObj("%d,Oak,Hall,\n"::formatted).collect(Collectors.joining());
+        JsonObject report = take("seats", "number,branch,area,label\n" + unknown + ",Oak,Hall,R3", SKIP);
+        assertThat(skippedRows(report)).hasSize(30);
+        assertThat(report.get("added").getAsInt()).isEqualTo(1);
+    }
+
+    @Test
+    void problemsOfTheWholeFileStillPreventTheImport() {
+        String export = new String(tables.export("seats", "CSV"), StandardCharsets.UTF_8);
+        int next = tables.rows("seats").size() + 1;
+        assertThat(take("seats", export + next + ",Oak,Hall,R3,maybe\n" + (next + 1) + ",Oak,Hall,R4", SKIP)
+                        .toString())
+                .contains("would get other numbers", "\"done\":false");
+        assertThat(take("openingHours", "day,opens,closes,Where\nMo,8:00,9:00,Oak\nTu,8:00,9:00,Oak", SKIP)
+                        .toString())
+                .contains("is it branch or area", "\"done\":false");
+        assertThat(take("users", "student_id,blocked\nN1,no\n" + "N2,maybe\n".repeat(SkippedRows.ROWS_MAX + 1), SKIP)
+                        .toString())
+                .contains("skippedRowsMax", "\"done\":false");
+    }
+
+    @Test
+    void weekIsSkippedAsAWholeButDatesSingly() {
+        String titles = "branch,day,opens,closes\n";
+        String table = titles + "Oak,Mo,8:00,18:00\nOak,Tu,8:00,late\nOak,2040-12-24,closed,\nOak,2040-13-45,closed,\n"
+                + "Oak,2040-12-31,8:00,12:00\nOak,2040-12-31,14:00,late\nElm,Mo-Fr,9:00,17:00";
+        assertThat(skippedRows(take("openingHours", table, SKIP))).containsExactly(2, 3, 5, 6, 7);
+        assertThat(tables.rows("openingHours"))
+                .filteredOn(row -> row.startsWith("Oak"))
+                .singleElement()
+                .asString()
+                .contains("2040-12-24");
+
+        String mistyped = titles + "Elm,Mo,9:00,12:00\nEml,Tu,9:00,12:00\nOak,Mo-Fr,9:00,12:00";
+        assertThat(skippedRows(take("openingHours", mistyped, SKIP))).containsExactly(2, 3);
+        assertThat(tables.rows("openingHours")).contains("Elm,,TUESDAY,09:00,17:00,,");
+    }
+
+    @Test
+    void rulesOfAPlaceAreSkippedTogetherAndNoneIsRemoved() {
+        String titles = "branch,rule,value\n";
+        tables.take("bookingRules", titles + "Elm,minutes_max,60\nElm,away_minutes,9");
+        String table = titles
+                + ",minutes_min,15\nOak,minutes_max,60\nOak,away_minutes,many\nElm,minutes_max,90\nEml,away_minutes,9";
+        JsonObject report = take("bookingRules", table, SKIP);
+        assertThat(skippedRows(report)).containsExactly(3, 4, 5, 6);
+        assertThat(tables.rows("bookingRules")).hasSize(3);
+        tables.take("bookingRules", file(report).replace("many", "5").replace("Eml", "Elm"));
+        assertThat(tables.rows("bookingRules")).hasSize(5);
+    }
+
+    @Test
+    void loanOfASkippedRowIsKept() {
+        String titles = "branch,area,label,student_id,last_day\n";
+        String loan = "Oak,Cellar,L1,S2021001," + day(30) + "\n";
+        tables.take("loans", titles + loan);
+        String overlapping = "Oak,Cellar,L3,S2021002," + day(9) + "\nOak,Cellar,L3,S2021003," + day(20);
+        String table = titles + loan.replace("S2021001", "nobody") + "Oak,Cellar,L2,,\n" + overlapping;
+        assertThat(skippedRows(take("loans", table, SKIP + ",'remove_missing':true")))
+                .containsExactly(2, 4, 5);
+        assertThat(tables.rows("loans")).hasSize(2).anyMatch(row -> row.contains("S2021001"));
+    }
+
+    private static String booking(String person, String label, int days, String rest) {
+        return "%s,%s,%s 09:00,11:00,%s\n".formatted(person, label, day(days), rest);
+    }
+
+    private static LocalDate day(int days) {
+        return LocalDate.now(ZoneOffset.UTC).plusDays(days);
+    }
+
+    private JsonObject take(String kind, String table, String options) {
+        return take(kind, table.getBytes(StandardCharsets.UTF_8), options);
+    }
+
+    private JsonObject take(String kind, byte[] file, String options) {
+        return staff.ok(
+                "POST /v1/" + kind + ":import",
+                "{'file':'" + Base64.getEncoder().encodeToString(file) + "'," + options + "}");
+    }
+
+    private static List<Integer> skippedRows(JsonObject report) {
+        assertThat(report.get("done").getAsBoolean()).as("%s", report).isTrue();
+        return report.getAsJsonArray("skipped_rows").asList().stream()
+                .map(each -> each.getAsJsonObject().get("row").getAsInt())
+                .toList();
+    }
+
+    private static byte[] bytes(JsonObject report) {
+        return Base64.getDecoder().decode(report.get("skipped_rows_file").getAsString());
+    }
+
+    private static String file(JsonObject report) {
+        return new String(bytes(report), StandardCharsets.UTF_8);
+    }
+}
