@@ -102,8 +102,8 @@ public final class HoursImports {
     }
 
     /**
-     * Lets the rows of a place be refused together. Also refuses a week without a row for a weekday, which would close that
-     * day, if a skipped row with an empty or unknown branch may be the one.
+     * Lets the rows of a place be refused together. Also refuses a week without a row for a weekday, which would close
+     * that day, if a skipped row with an empty or unknown branch may be the one.
      */
     private static void tiePlaces(ImportJob job, SheetFile.Table table, List<PlaceHours> places, TableRows cells) {
         Set<String> branches = job.read(state -> List.copyOf(state.seats())).stream()

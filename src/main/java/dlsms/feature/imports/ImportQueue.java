@@ -57,8 +57,8 @@ public final class ImportQueue {
      * An import that is running or has ended.
      *
      * @param content identifies the kind of import, its file and its options
-     * @param report the report without one-time codes, which {@link ImportCodes} can derive again, and without the file of
-     *     skipped rows, which a preview gives again
+     * @param report the report without one-time codes, which {@link ImportCodes} can derive again, and without the
+     *     file of skipped rows, which a preview gives again
      */
     private record Kept(ImportJob job, List<?> content, Instant began, CompletableFuture<Result<ImportReport>> report) {
 

@@ -9,8 +9,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Copies some rows of an uploaded table to a new file, with a reason in a last column. The titles and cells stay as they
- * were, so the copy is read with the same mapping. Not thread-safe.
+ * Copies some rows of an uploaded table to a new file, with a reason in a last column. The titles and cells stay as
+ * they were, so the copy is read with the same mapping. Not thread-safe.
  */
 public final class SkippedRowsFile {
 
@@ -74,7 +74,7 @@ public final class SkippedRowsFile {
         return chars <= CHARS_MAX;
     }
 
-    /** The reason replaces that of an earlier import. It is not the first column, which may be known by its position. */
+    /** Replaces the reason of an earlier import, or appends one, because the first column may have no title. */
     private List<String> withReason(List<String> cells, String reason) {
         int place = titles.contains(REASON_TITLE) ? titles.indexOf(REASON_TITLE) : width;
         List<String> all = new ArrayList<>(cells);

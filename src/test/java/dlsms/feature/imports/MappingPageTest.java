@@ -33,10 +33,10 @@ class MappingPageTest {
         browser.set("[name=fixed-area]", "Loft");
         browser.await("dialog .hit", "neither yes nor no");
         browser.set("[name=word-active-Repair]", "no");
-        browser.await("dialog .preview", "closed: yes");
+        browser.await("dialog .preview", "Closed: Yes");
         browser.set("[name=add-fixed]", "power");
         browser.set("[name=fixed-power]", "yes");
-        browser.await("dialog .preview", "power: yes");
+        browser.await("dialog .preview", "Power socket: Yes");
 
         browser.fill("[name=fixed-area]", "Attic");
         browser.keys(Keys.ENTER);
