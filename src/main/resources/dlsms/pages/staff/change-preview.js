@@ -7,7 +7,7 @@ import { say } from '../words.js';
 import { desk, sayOfSeat, seatName } from './desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
-/** @typedef {Schemas['ChangePreview']} Preview */
+/** @typedef {Partial<Schemas['ChangePreview']>} Preview */
 
 /** The effects for which the API doesn't refuse a change. */
 const others = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);

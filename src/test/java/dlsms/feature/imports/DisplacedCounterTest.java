@@ -25,9 +25,8 @@ class DisplacedCounterTest {
             staff.ok(
                     "POST /v1/bookingRules:set", "{'branch':'Oak','area':'Loft','daily_draw':true,'ahead_days_max':1}");
             staff.ok("POST /v1/drawEntries", "{'user':'1',%s,'preferences':[{'seat_id':%d}]}".formatted(period, loft));
-            assertThat(tables.take(
-                            "seats", "branch,area,label,closed\nOak,Hall,A1,yes\nOak,Loft,B1,yes", "validate_only"))
-                    .contains("\"draw_entry_count\":1");
+            String closedSeat = "branch,area,label,closed_from,closed_until\nOak,Loft,B1,%s,%<s".formatted(day);
+            assertThat(tables.take("seats", closedSeat, "validate_only")).contains("\"draw_entry_count\":1");
 
             staff.ok("POST /v1/reservations", "{'user':'2','seat_id':%d,%s}".formatted(loft - 1, period));
             staff.ok(
