@@ -15,14 +15,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Decides from the values what a title with several meanings stands for, unless the user has mapped it. */
 final class AmbiguousTitles {
-
-    private static final Pattern ACTIVE_WORD =
-            Pattern.compile("(?:in)?(?:active|aktiv)|启用|停用", Pattern.CASE_INSENSITIVE);
 
     /** What a row's "Seat number" matches among the seats of its branch and area. */
     private enum Fit {
@@ -56,11 +52,12 @@ final class AmbiguousTitles {
                         .map(Column::key)
                         .filter(ACTIVE.vague()::contains)
                         .isPresent()
-                && table.product().isEmpty()
+                && table.product()
+                        .filter(product -> product.columns().containsValue(ACTIVE.name()))
+                        .isEmpty()
                 && mapping.words().stream().noneMatch(word -> word.column().equals(ACTIVE.name()))
                 && table.lines().stream()
-                        .noneMatch(
-                                line -> ACTIVE_WORD.matcher(line.cell(ACTIVE)).matches());
+                        .noneMatch(line -> ActivityWords.of(line.cell(ACTIVE)).isPresent());
     }
 
     private static SheetFile seatNumber(SheetFile.Table table, String title, ImportJob job) {

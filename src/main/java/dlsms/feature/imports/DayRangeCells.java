@@ -12,33 +12,35 @@ import java.util.stream.Stream;
 final class DayRangeCells {
 
     static final Column FIRST = Column.of(
-            "first_day",
-            "Start",
-            "Start date",
-            "From",
-            "Valid from",
-            "Checkout date",
-            "Erster Tag",
-            "Von",
-            "Beginn",
-            "Gültig ab",
-            "开始日期");
+                    "first_day",
+                    "Start",
+                    "Start date",
+                    "From",
+                    "Valid from",
+                    "Checkout date",
+                    "Erster Tag",
+                    "Von",
+                    "Beginn",
+                    "Gültig ab",
+                    "开始日期")
+            .dates();
     static final Column LAST = Column.of(
-            "last_day",
-            "End",
-            "End date",
-            "To",
-            "Until",
-            "Valid until",
-            "Due",
-            "Due date",
-            "Letzter Tag",
-            "Bis",
-            "Ende",
-            "Gültig bis",
-            "Fällig am",
-            "结束日期",
-            "到期日");
+                    "last_day",
+                    "End",
+                    "End date",
+                    "To",
+                    "Until",
+                    "Valid until",
+                    "Due",
+                    "Due date",
+                    "Letzter Tag",
+                    "Bis",
+                    "Ende",
+                    "Gültig bis",
+                    "Fällig am",
+                    "结束日期",
+                    "到期日")
+            .dates();
 
     private final MomentCells moments;
     private final TableRows cells;

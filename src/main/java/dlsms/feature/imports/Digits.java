@@ -1,6 +1,7 @@
 package dlsms.feature.imports;
 
 import dlsms.core.seat.value.TypedText;
+import dlsms.integration.sheet.ErrorValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +36,6 @@ final class Digits {
                     + "|[0-9]{1,2}[-. ]{1,2}(?:jan|feb|mar|mär|mrz|apr|may|mai|jun|jul|aug|sep|oct|okt|nov|dec|dez)"
                     + "|(?:jan|feb|mar|mär|mrz|apr|may|mai|jun|jul|aug|sep|oct|okt|nov|dec|dez)[-. ]{1,2}[0-9]{2}",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
-
-    private static final Pattern ERROR = Pattern.compile("#+|#[A-Z/0]+[!?]|#N/A|#NV|#BEZUG!|#ÜBERLAUF!");
 
     private static final String ROUNDED_TEXT =
             "was rounded by a spreadsheet: make the column a text there, and fill it once more";
@@ -131,9 +130,6 @@ final class Digits {
                     "is a date, which a spreadsheet makes of texts such as 1-2: make the column a text there,"
                             + " and fill it once more");
         }
-        return ERROR.matcher(id).matches()
-                ? Optional.of(
-                        "is what a spreadsheet shows instead of the text: widen the column, or correct its formula")
-                : Optional.empty();
+        return ErrorValues.isOne(id) ? Optional.of(ErrorValues.PROBLEM) : Optional.empty();
     }
 }

@@ -6,18 +6,21 @@ import dlsms.integration.sheet.Column;
 final class HoursColumns {
 
     static final Column DATE = column(
-            "date",
-            "Dates, Period, First day, Start date, From date",
-            "Datum, Zeitraum, Erster Tag, Startdatum, Von Datum",
-            "日期, 开始日期, 起始日期");
+                    "date",
+                    "Dates, Period, First day, Start date, From date",
+                    "Datum, Zeitraum, Erster Tag, Startdatum, Von Datum",
+                    "日期, 开始日期, 起始日期")
+            .dates();
 
-    static final Column LAST_DAY =
-            column("last_day", "End date, To date, Until date", "Letzter Tag, Enddatum, Bis Datum", "结束日期, 截止日期");
+    static final Column LAST_DAY = column(
+                    "last_day", "End date, To date, Until date", "Letzter Tag, Enddatum, Bis Datum", "结束日期, 截止日期")
+            .dates();
 
-    static final Column DAY = column("day", "Days", "Tag, Tage");
+    static final Column DAY = column("day", "Days", "Tag, Tage").dates();
 
-    static final Column WEEKDAY =
-            column("weekday", "Weekdays, Day of week, Day of the week", "Wochentag, Wochentage", "星期, 周, 星期几");
+    static final Column WEEKDAY = column(
+                    "weekday", "Weekdays, Day of week, Day of the week", "Wochentag, Wochentage", "星期, 周, 星期几")
+            .dates();
 
     static final Column OPENS = column(
             "opens",

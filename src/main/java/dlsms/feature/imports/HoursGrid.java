@@ -43,13 +43,9 @@ final class HoursGrid {
 
     /** Reads an untitled first column as the branch, and ignores reasons, which weekly hours don't have. */
     static SheetFile.Table prepared(SheetFile.Table file) {
-        SheetFile.Table table = file.withUntitledFirst(BRANCH).renamed(HoursColumns.REASON, "");
-        return new SheetFile.Table(
-                table.format() + ", read as the hours of every week",
-                table.columns(),
-                table.titles(),
-                table.product(),
-                table.lines());
+        return file.withUntitledFirst(BRANCH)
+                .renamed(HoursColumns.REASON, "")
+                .remarked("read as the hours of every week");
     }
 
     /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** The columns of a list of people, with the titles that university and library systems use for them. */
 final class PeopleColumns {
 
-    static final Column ID = Column.of("student_id", titles("""
+    static final Column ID =
+            Column.of("student_id", titles("""
                     Student ID number, Student number, Student no, Student nr, Student code, Students ID, Library ID,
                     Matriculation number, Matriculation no, Matric number, Matric no, Registration number,
                     Registration no, Enrolment number, Enrollment number, Roll number, Roll no, University ID,
@@ -22,7 +23,7 @@ final class PeopleColumns {
                     Studenten-Nr., Studenten-ID, Benutzernummer, Benutzer-Nr.,
                     学号, 学生号, 学生编号, 学生学号, 学生ID, 学籍号, 学工号, 學號, 學生編號""")).orElse(titles("""
                     ID, ID number, User ID, Username, Login, Login ID, Net ID, Benutzername, Kennung, Benutzerkennung,
-                    Nutzerkennung, 证号, 账号, 用户名, 用户ID, 编号"""));
+                    Nutzerkennung, 证号, 账号, 用户名, 用户ID, 编号""")).identifiers();
 
     static final Column NAME = Column.of("name", withOwnerPrefixes("Name, Full name, Complete name, 姓名, 姓名全称"))
             .orElse(titles("""
@@ -44,7 +45,7 @@ final class PeopleColumns {
     static final Column GROUP = Column.of("group", titles("""
                     User group, Patron group, Patron category, Patron type, Borrower category, Category code,
                     Gruppe, Benutzergruppe, Nutzergruppe, Benutzertyp, Benutzerkategorie,
-                    组, 用户组, 类别, 用户类别, 用户类型, 读者类别, 读者类型"""));
+                    组, 用户组, 类别, 用户类别, 用户类型, 读者类别, 读者类型""")).identifiers();
 
     /** Some lists use the status column for enrolment ("withdrawn"), others for a group ("Bachelor"). */
     static final Column STATUS = Column.of("status", titles("""
@@ -60,7 +61,7 @@ final class PeopleColumns {
                     Student card number, Campus card, Campus card number, Kartennummer,
                     Karten-Nr., Ausweisnummer, Ausweis-Nr., Ausweis,
                     Bibliotheksausweis, Bibliotheksausweisnummer, Chipkartennummer,
-                    卡号, 一卡通号, 校园卡号, 校园一卡通号, 借书证, 借书证号, 借阅证号, 读者证号, 图书证号""")).orElse(BARCODES);
+                    卡号, 一卡通号, 校园卡号, 校园一卡通号, 借书证, 借书证号, 借阅证号, 读者证号, 图书证号""")).orElse(BARCODES).identifiers();
 
     static final Column EMAIL = Column.of("email", titles("""
                     E-mail, Mail, Email address, E-mail address, Mail address, Student email, University email,
@@ -74,9 +75,11 @@ final class PeopleColumns {
 
     static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
 
-    static final Column VALID_UNTIL = Column.titledOnly("valid_until", "dateexpiry");
+    static final Column VALID_UNTIL =
+            Column.titledOnly("valid_until", "dateexpiry").dates();
 
-    static final Column BLOCKED_UNTIL = Column.titledOnly("blocked_until", "debarred");
+    static final Column BLOCKED_UNTIL =
+            Column.titledOnly("blocked_until", "debarred").dates();
 
     static final List<Column> ALL = Stream.of(
                     Stream.of(ID, NAME, FIRST, LAST, GROUP, STATUS, CARD, BLOCKED),

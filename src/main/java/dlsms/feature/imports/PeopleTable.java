@@ -20,6 +20,7 @@ import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.ErrorValues;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
@@ -54,6 +55,8 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final Pattern COLON = Pattern.compile("[:：=]");
 
+    private static final Pattern NUMBERED_GROUP = Pattern.compile("[1-9][0-9]*");
+
     private final int codeDays;
     private final Optional<AccountDates> dates;
 
@@ -77,7 +80,21 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     @Override
     public TableSource source() {
-        return new TableSource("PEOPLE", READER, this::isNote);
+        return new TableSource("PEOPLE", READER, this::isNote, PeopleTable::withUnknownStatuses);
+    }
+
+    /** Names the status words that are not understood, because one of them may say that a person has left. */
+    private static SheetFile.Table withUnknownStatuses(SheetFile.Table table) {
+        List<String> unknown = withValue(table.lines(), STATUS)
+                .map(line -> line.cell(STATUS))
+                .distinct()
+                .filter(word -> StudentStatus.of(word).isEmpty())
+                .map(word -> "'" + ImportReport.shortened(word) + "'")
+                .toList();
+        String effect = table.columns().contains(GROUP.name()) ? "" : " becomes the group and";
+        return unknown.isEmpty()
+                ? table
+                : table.remarked("the status " + SheetFile.listed(unknown) + effect + " blocks no account");
     }
 
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
@@ -115,7 +132,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         for (ProfileField field : ProfileField.values()) {
             Column column = PeopleColumns.of(field);
             String cell = line.cell(column);
-            String text = cell.isEmpty() ? cell : PeopleColumns.repaired(field, cell);
+            String text = cell.isEmpty() || ErrorValues.isOne(cell) ? cell : PeopleColumns.repaired(field, cell);
             repaired = text.equals(cell) ? repaired : repaired.with(column, text);
         }
         return repaired;
@@ -164,6 +181,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     public void compare(List<SheetFile.Line> lines, List<User> known, TableRows rows) {
         compare(lines, ID, known.stream().map(User::studentId), rows);
         compare(lines, CARD, known.stream().map(user -> user.standing().card()), rows);
+        checkZeroGroups(lines, known, rows);
         statusLines(lines, true)
                 .findFirst()
                 .ifPresent(other -> statusLines(lines, false)
@@ -172,6 +190,22 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
                                 STATUS,
                                 "'" + line.cell(STATUS) + "' is no group beside '" + other.cell(STATUS)
                                         + "': delete the column, or write active or withdrawn")));
+    }
+
+    /** Reports the group 0 as the result of a failed lookup, unless the library numbers its groups. */
+    private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> known, TableRows rows) {
+        for (Column column : List.of(GROUP, STATUS)) {
+            boolean areNumbered = known.stream()
+                            .anyMatch(user -> user.standing().group().equals("0"))
+                    || withValue(lines, column)
+                            .anyMatch(line ->
+                                    NUMBERED_GROUP.matcher(line.cell(column)).matches());
+            if (!areNumbered) {
+                withValue(lines, column)
+                        .filter(line -> line.cell(column).equals("0"))
+                        .forEach(line -> rows.problem(line, column, "'0' " + TableRows.ZERO_PROBLEM));
+            }
+        }
     }
 
     /** Returns the lines without a group whose status is, or is not, an enrolment status. */

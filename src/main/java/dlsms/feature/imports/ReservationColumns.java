@@ -15,27 +15,37 @@ import java.util.stream.Stream;
 /** The columns of a reservations table, with the titles and status values that booking systems use. */
 final class ReservationColumns {
 
-    static final Column DATE = column("date", "Day, Booking date, Reservation date, Datum, Tag, 日期, 预约日期");
+    static final Column DATE = column("date", "Day, Booking date, Reservation date, Datum, Tag, 日期, 预约日期")
+            .dates();
 
     static final Column START = column(
-            "start", "Start time, Starts, Starts at, From, From time, Begin, Beginn, Von, Startzeit, Anfang, 开始, 开始时间");
+                    "start",
+                    "Start time, Starts, Starts at, From, From time, Begin, Beginn, Von, Startzeit, Anfang, 开始, 开始时间")
+            .dates();
 
-    static final Column END =
-            column("end", "End time, Ends, Ends at, To, To time, Until, Ende, Bis, Endzeit, 结束, 结束时间");
+    static final Column END = column("end", "End time, Ends, Ends at, To, To time, Until, Ende, Bis, Endzeit, 结束, 结束时间")
+            .dates();
 
     static final Column STATUS =
             column("status", "State, Outcome, Booking status, Reservation status, Buchungsstatus, Ergebnis, 状态, 预约状态");
 
     static final Column CREATED = column(
-            "created",
-            "Created at, Create time, Booked, Booked at, Made, Erstellt, Erstellt am, Gebucht, Gebucht am, 创建时间, 提交时间");
+                    "created",
+                    "Created at, Create time, Booked, Booked at, Made, Erstellt, Erstellt am, Gebucht, Gebucht am, 创建时间, 提交时间")
+            .dates();
 
     static final Column CHECKED_IN = column(
-            "checked_in",
-            "Checked in at, Check-in, Check-in time, Arrived, Eingecheckt, Eingecheckt am, Ankunft, 签到时间");
+                    "checked_in",
+                    "Checked in at, Check-in, Check-in time, Arrived, Eingecheckt, Eingecheckt am, Ankunft, 签到时间")
+            .dates();
 
-    static final Column SOURCE_ID =
-            column("source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号");
+    static final Column CHECKED_OUT = column("checked_out", "Checked out at, Check-out time, Ausgecheckt am, 签退时间")
+            .ignoredIfAmbiguous()
+            .dates();
+
+    static final Column SOURCE_ID = column(
+                    "source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号")
+            .identifiers();
 
     static final Column PARTY_SIZE = Column.of("party_size").ignoredIfAmbiguous();
     static final Column CONTINUED = Column.of("continued_by_move").ignoredIfAmbiguous();
@@ -65,7 +75,8 @@ final class ReservationColumns {
                     PROOF,
                     RELEASED,
                     CONTINUED,
-                    PARTY_SIZE),
+                    PARTY_SIZE,
+                    CHECKED_OUT),
             START);
 
     private static final Pattern MARKS = Pattern.compile("[^\\p{L}]");
@@ -73,6 +84,7 @@ final class ReservationColumns {
 
     static {
         words(Status.CONFIRMED, "confirmed, booked, reserved, bestätigt, gebucht, reserviert, 已确认, 已预约");
+        words(Status.CONFIRMED, "confirmé, confirmée, confirmado, confirmada, confermato, confermata, bevestigd");
         words(Status.COMPLETED, "completed, complete, used, attended, finished, ended, done, checked in, checked out");
         words(Status.COMPLETED, "abgeschlossen, beendet, genutzt, wahrgenommen, erschienen, eingecheckt, ausgecheckt");
         words(Status.COMPLETED, "已完成, 完成, 已结束, 已使用, 已签到, 已签退, 已履约");
@@ -80,6 +92,7 @@ final class ReservationColumns {
         words(Status.NO_SHOW, "未到, 未签到, 爽约, 违约, 已违约");
         words(Status.CANCELLED, "cancelled, canceled, cancelled by user, cancelled by admin, cancelled by staff");
         words(Status.CANCELLED, "storniert, abgesagt, 已取消, 取消");
+        words(Status.CANCELLED, "annulé, annulée, cancelado, cancelada, annullato, annullata, geannuleerd");
     }
 
     private ReservationColumns() {}

@@ -61,7 +61,7 @@ final class ReservationPeople {
         if (fitting.size() > 1) {
             report(line, deciding, "can be " + fitting.size() + " accounts: add the exact student ID");
         } else if (fitting.isEmpty()) {
-            for (Column column : List.of(ID, CARD)) {
+            for (Column column : List.of(ID, EMAIL, CARD)) {
                 names.damage(Digits.repaired(line.cell(column))).ifPresent(why -> report(line, column, why));
             }
         }

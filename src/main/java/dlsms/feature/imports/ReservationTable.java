@@ -1,6 +1,7 @@
 package dlsms.feature.imports;
 
 import static dlsms.feature.imports.ReservationColumns.CHECKED_IN;
+import static dlsms.feature.imports.ReservationColumns.CHECKED_OUT;
 import static dlsms.feature.imports.ReservationColumns.CONTINUED;
 import static dlsms.feature.imports.ReservationColumns.CREATED;
 import static dlsms.feature.imports.ReservationColumns.DATE;
@@ -24,7 +25,7 @@ import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.ErrorValues;
 import dlsms.integration.sheet.MomentCells;
 import dlsms.integration.sheet.MomentCells.Moment;
 import dlsms.integration.sheet.RemarkLines;
@@ -48,6 +49,7 @@ final class ReservationTable {
     private static final Optional<String> NO_ID = Optional.of("");
     private static final Pattern PARTY_SIZES = Pattern.compile("[1-9][0-9]{0,2}|1000");
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
+    private static final Duration SHORTEST_STAY = Duration.ofMinutes(1);
 
     /** Placeholders that database exports use for a missing value. */
     private static final Set<String> NOTHING = Set.of("", "-", "–", "—", "null", "n/a", "na", "none", "\\n");
@@ -77,6 +79,30 @@ final class ReservationTable {
         this.calendars = calendars;
         this.now = now;
         this.cells = cells;
+        twelveHourLine(table)
+                .ifPresent(line -> cells.problem("the file seems to use a 12-hour clock without am and pm: row "
+                        + line.row() + " lasts from " + line.cell(START) + " to " + line.cell(END)
+                        + ", and no time is after 12:59. Add am and pm, or write times such as 13:00"));
+    }
+
+    /** Returns a line that runs past one o'clock, if no time in the table shows which half of the day it means. */
+    private Optional<SheetFile.Line> twelveHourLine(SheetFile.Table table) {
+        Optional<SheetFile.Line> found = Optional.empty();
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            Optional<Moment> start = moments.moment(line.cell(START));
+            Optional<Moment> end = moments.moment(line.cell(END));
+            if (Stream.concat(start.stream(), end.stream()).anyMatch(time -> !time.canBeEitherHalf())) {
+                return Optional.empty();
+            }
+            if (found.isEmpty()
+                    && start.isPresent()
+                    && end.isPresent()
+                    && end.get().minutes() < start.get().minutes()) {
+                found = Optional.of(line);
+            }
+        }
+        return found.filter(any -> table.lines().size() > 1); // a single row reports its own problem
     }
 
     /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */
@@ -86,8 +112,8 @@ final class ReservationTable {
                 .filter(line -> MomentCells.lacksYear(line.cell(START)))
                 .toList();
         Stream<String> dates = table.lines().stream()
-                .flatMap(
-                        line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell));
+                .flatMap(line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
+                        .map(line::cell));
         return new MomentCells(dates)
                 .withOrderThat(parser -> withoutYear.stream()
                         .allMatch(line -> parser.bookedMoment(line.cell(START), line.cell(CREATED))
@@ -137,6 +163,7 @@ final class ReservationTable {
         // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
         return slot(line, zone)
+                .map(slot -> status.filter(Status::blocks).isPresent() ? untilCheckOut(line, slot, zone) : slot)
                 .flatMap(slot -> status.map(given -> entry(line, user, seat.get(), zone, slot, given)))
                 .filter(any -> cells.problemCount() == problems);
     }
@@ -199,8 +226,9 @@ final class ReservationTable {
         return proof;
     }
 
+    /** A date and a time that were joined have a placeholder each. */
     private static boolean isNothing(String cell) {
-        return NOTHING.contains(cell.toLowerCase(Locale.ROOT));
+        return NOTHING.containsAll(List.of(cell.toLowerCase(Locale.ROOT).split(" ")));
     }
 
     /** Drops the seconds in other systems' files, so that a copy saved by a spreadsheet gives the same result. */
@@ -210,7 +238,9 @@ final class ReservationTable {
 
     private Optional<String> sourceId(SheetFile.Line line) {
         String id = line.cell(SOURCE_ID);
-        if (id.length() > ImportSource.ID_CHARS_MAX) {
+        if (ErrorValues.isOne(id)) {
+            cells.problem(line, SOURCE_ID, ErrorValues.PROBLEM);
+        } else if (id.length() > ImportSource.ID_CHARS_MAX) {
             cells.problem(line, SOURCE_ID, "the id has more than " + ImportSource.ID_CHARS_MAX + " characters");
         }
         return isNothing(id) ? NO_ID : Optional.of(Digits.repairedNumber(id));
@@ -223,6 +253,14 @@ final class ReservationTable {
         if (day.isEmpty() || end.isEmpty()) {
             return Optional.empty();
         }
+        if (isHalfUnclear(start.get(), end.get())) {
+            cells.problem(
+                    line,
+                    END,
+                    "'" + line.cell(START) + "' to '" + line.cell(END)
+                            + "' can be morning or afternoon: add am and pm, or write times such as 13:00");
+            return Optional.empty();
+        }
         // 22:00 to 02:00 ends on the next day, but 9:00 to 5:00 does not, because it may mean 5 p.m.
         int until = end.get().minutes();
         boolean isNextDay =
@@ -233,6 +271,34 @@ final class ReservationTable {
         Optional<String> problem = problem(slot);
         problem.ifPresent(text -> cells.problem(line, END, "'" + line.cell(END) + "' " + text));
         return problem.isEmpty() ? Optional.of(slot) : Optional.empty();
+    }
+
+    /** Returns whether a missing am or pm may have added twelve hours, as from 12:00 to 1:00 or 1:00 to 3:00 pm. */
+    private static boolean isHalfUnclear(Moment start, Moment end) {
+        if (end.isHalfSaid()) {
+            return start.canBeEitherHalf() && start.minutes() + NOON_MINUTES < end.minutes();
+        }
+        return end.date().isEmpty()
+                && end.canBeEitherHalf()
+                && (start.isHalfSaid() || start.canBeEitherHalf())
+                && start.minutes() >= NOON_MINUTES
+                && end.minutes() < start.minutes()
+                && start.minutes() < end.minutes() + NOON_MINUTES;
+    }
+
+    /** Ends the slot at an early check-out, because the other system may have given the seat to somebody else. */
+    private Slot untilCheckOut(SheetFile.Line line, Slot slot, ZoneId zone) {
+        if (isNothing(line.cell(CHECKED_OUT))) {
+            return slot;
+        }
+        LocalDate day = slot.start().atZone(zone).toLocalDate();
+        Instant earliest = slot.start().plus(SHORTEST_STAY);
+        return moment(line, CHECKED_OUT)
+                .map(left -> instant(left, left.at(day, zone).isBefore(slot.start()) ? day.plusDays(1) : day, zone))
+                .map(left -> left.isBefore(earliest) ? earliest : left)
+                .filter(left -> left.isBefore(slot.end()) && !left.isAfter(now))
+                .map(left -> new Slot(slot.start(), left))
+                .orElse(slot);
     }
 
     private Optional<String> problem(Slot slot) {
@@ -288,7 +354,7 @@ final class ReservationTable {
                     + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
                     + example;
         }
-        String why = DateCells.isAmbiguous(cell.split(" ")[0]) ? "can be two dates" : "is no " + kind;
+        String why = MomentCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind;
         return "'" + cell + "' " + why + ": write it like " + example;
     }
 }

@@ -203,7 +203,7 @@ final class RuleTable {
         previous = Optional.of(line);
         return new Scope(
                 branch,
-                line.cell(SeatTable.AREA),
+                cells.text(line, SeatTable.AREA, any -> Optional.empty()).orElse(""),
                 cells.text(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
     }
 

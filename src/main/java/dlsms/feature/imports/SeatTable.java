@@ -25,7 +25,6 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,11 +41,23 @@ import java.util.stream.Stream;
 final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
 
     static final Column BRANCH = Column.of(
-            "branch", "Library", "Location", "Bibliothek", "Zweigstelle", "Standort", "Zweigbibliothek", "图书馆", "分馆");
-    static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室");
-    static final Column LABEL =
-            Column.of("label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号");
-    static final Column NUMBER = Column.of("number", "Seat number", "Nummer", "Platznummer", "编号");
+                    "branch",
+                    "Library",
+                    "Location",
+                    "Bibliothek",
+                    "Zweigstelle",
+                    "Standort",
+                    "Zweigbibliothek",
+                    "图书馆",
+                    "分馆")
+            .identifiers();
+    static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室")
+            .identifiers();
+    static final Column LABEL = Column.of(
+                    "label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号")
+            .identifiers();
+    static final Column NUMBER =
+            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").identifiers();
     private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
     private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
     private static final Column CLOSED =
@@ -57,16 +68,20 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
             .orElse("Status", "状态")
             .ignoredIfAmbiguous();
 
-    private static final Map<String, String> ACTIVE_WORDS =
-            Map.of("active", "yes", "aktiv", "yes", "启用", "yes", "inactive", "no", "inaktiv", "no", "停用", "no");
+    /** LibCal's type of a space. A container has seats and is never booked as a whole, so its row is skipped. */
+    private static final Column CONTAINER =
+            Column.titledOnly("container", "Type (B/C)").ignoredIfAmbiguous();
 
     /** The number of people, as other systems list it: more than one implies a group room, and 0 means unknown. */
-    private static final Column CAPACITY =
-            Column.of("capacity", "Kapazität", "容量", "容纳人数").ignoredIfAmbiguous();
+    private static final Column CAPACITY = Column.of("capacity", "Kapazität", "容量", "容纳人数")
+            .orElse("Maximum Capacity", "Max Capacity")
+            .ignoredIfAmbiguous();
 
-    private static final Column CLOSED_FROM =
-            Column.of("closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始");
-    private static final Column CLOSED_UNTIL = Column.of("closed_until", "Closed until", "Gesperrt bis", "关闭结束");
+    private static final Column CLOSED_FROM = Column.of(
+                    "closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始")
+            .dates();
+    private static final Column CLOSED_UNTIL =
+            Column.of("closed_until", "Closed until", "Gesperrt bis", "关闭结束").dates();
     private static final Column CLOSED_ZONE = Column.of("closed_zone");
     private static final Column CLOSED_REASON =
             Column.of("closed_reason", "Reason", "Reason for closing", "Grund", "Sperrgrund", "原因");
@@ -99,7 +114,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                             features(Behaviour.SEAT_DETAILS).values().stream(),
                             TEXTS.values().stream(),
                             features(Behaviour.GROUP_ROOMS).values().stream(),
-                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE))
+                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, CONTAINER))
                     .flatMap(columns -> columns)
                     .toList(),
             BRANCH);
@@ -122,7 +137,14 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
 
     @Override
     public TableSource source() {
-        return new TableSource("SEATS", READER, this::isNote);
+        return new TableSource("SEATS", READER, this::isNote, SeatTable::withoutContainers);
+    }
+
+    private static SheetFile.Table withoutContainers(SheetFile.Table table) {
+        return table.without(
+                line -> line.cell(CONTAINER).equalsIgnoreCase("C")
+                        || TableRows.answer(line.cell(CONTAINER)).orElse(false),
+                line -> " (the container '" + ImportReport.shortened(line.cell(LABEL)) + "')");
     }
 
     @Override
@@ -164,7 +186,8 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
             repaired = repaired.with(column, Digits.repairedNumber(line.cell(column)));
         }
         String active = line.cell(ACTIVE);
-        return repaired.with(ACTIVE, ACTIVE_WORDS.getOrDefault(active.toLowerCase(Locale.ROOT), active));
+        return repaired.with(
+                ACTIVE, ActivityWords.of(active).map(String::valueOf).orElse(active));
     }
 
     @Override

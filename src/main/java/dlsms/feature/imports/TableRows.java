@@ -7,6 +7,7 @@ import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.ErrorValues;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.TimeCells;
 import java.time.DateTimeException;
@@ -20,17 +21,55 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Reads the cells of a table and collects their problems. Not thread-safe. */
 final class TableRows {
 
     private static final Set<String> YES = Set.of(
-            "yes", "y", "true", "t", "1", "x", "on", "ja", "j", "wahr", "w", "an", "是", "有", "真", "对", "√", "✓", "✔",
-            "☑");
+            "yes",
+            "y",
+            "true",
+            "t",
+            "1",
+            "x",
+            "on",
+            "ja",
+            "j",
+            "wahr",
+            "w",
+            "an",
+            "是",
+            "有",
+            "真",
+            "对",
+            "√",
+            "✓",
+            "✔",
+            "☑",
+            "oui",
+            "vrai",
+            "sí",
+            "sì",
+            "si",
+            "verdadero",
+            "vero",
+            "sim",
+            "verdadeiro",
+            "waar");
 
     private static final Set<String> NO = Set.of(
             "no", "n", "false", "f", "0", "off", "none", "nein", "falsch", "aus", "否", "无", "没有", "假", "错", "×", "✗",
-            "✘", "☐", "-", "–", "—");
+            "✘", "☐", "-", "–", "—", "non", "faux", "falso", "não", "nee", "onwaar");
+
+    /** Matches what a lookup formula gives for an empty cell. */
+    private static final Pattern ZERO = Pattern.compile("0+(?:[.,]0+)?");
+
+    /** The text columns in which 0 can be meant, as for a ground floor. {@link PeopleTable} checks the groups. */
+    private static final Set<String> NUMBERED = Set.of("area", "label", "key", "group");
+
+    static final String ZERO_PROBLEM =
+            "is what a lookup formula gives for an empty cell: correct it, or empty the cell";
 
     /** Unicode's replacement character, which marks bytes that could not be decoded. */
     private static final char BROKEN = '\ufffd';
@@ -57,7 +96,8 @@ final class TableRows {
     }
 
     void problem(SheetFile.Line line, Column column, String text) {
-        problem(line.row(), column.name(), text);
+        String cell = line.cell(column);
+        problem(line.row(), column.name(), ErrorValues.isOne(cell) ? "'" + cell + "' " + ErrorValues.PROBLEM : text);
     }
 
     /** Reports a table-level problem. */
@@ -97,11 +137,21 @@ final class TableRows {
 
     private String checked(SheetFile.Line line, Column column, Optional<String> problem) {
         String cell = line.cell(column);
-        problem.or(() -> cell.indexOf(BROKEN) < 0
-                        ? Optional.empty()
-                        : Optional.of("'" + cell + "' has a letter that can't be read: save the file once more"))
+        problem.or(() -> damage(column, cell).map(why -> "'" + cell + "' " + why))
                 .ifPresent(text -> problem(line, column, text));
         return cell;
+    }
+
+    private static Optional<String> damage(Column column, String cell) {
+        if (ErrorValues.isOne(cell) && column != PeopleColumns.ID) { // Digits checks the IDs that don't exist yet
+            return Optional.of(ErrorValues.PROBLEM);
+        }
+        if (!NUMBERED.contains(column.name()) && ZERO.matcher(cell).matches()) {
+            return Optional.of(ZERO_PROBLEM);
+        }
+        return cell.indexOf(BROKEN) < 0
+                ? Optional.empty()
+                : Optional.of("has a letter that can't be read: save the file once more");
     }
 
     /** Reads a required whole number, or reports a problem. */
@@ -178,7 +228,7 @@ final class TableRows {
 
     /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */
     void once(SheetFile.Line line, Column column, String key) {
-        if (!key.isEmpty()) {
+        if (!key.isEmpty() && !ErrorValues.isOne(line.cell(column))) {
             int before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
             if (before > 0) {
                 problem(line, column, "'" + line.cell(column) + "' stands in row " + before + " already");

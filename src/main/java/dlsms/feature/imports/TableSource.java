@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,10 +19,16 @@ import org.slf4j.LoggerFactory;
  *
  * @param kind the kind of records, in the log and in {@link ProductMappings}
  * @param isNote recognizes remark lines, before words are replaced and fixed values are added
+ * @param prepare skips rows or adds remarks, after words are replaced and fixed values are added
  */
-record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
+record TableSource(
+        String kind, SheetReader reader, Predicate<SheetFile.Line> isNote, UnaryOperator<SheetFile.Table> prepare) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
+
+    TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
+        this(kind, reader, isNote, UnaryOperator.identity());
+    }
 
     /** Passes the job's mapped table to an import, and adds to its report how the table was read. */
     ImportReport take(ImportJob job, Function<SheetFile.Table, ImportReport> work) {
@@ -33,12 +40,12 @@ record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> is
                 ImportReport.unreadable(unreadable.why())
                         .with(new ImportReport.Columns(unreadable.titles(), reader.names(), List.of()));
             case SheetFile.Table table -> {
-                ImportReport report = work.apply(mapping.applyTo(table));
+                ImportReport report = work.apply(prepare.apply(mapping.applyTo(table)));
                 if (report.done() && (table.product().isPresent() || !mapping.equals(Mapping.NONE))) {
                     LOG.info(
                             "event=import-mapped kind={} product={} columns={} fixed={} words={}",
                             kind,
-                            table.product().map(ProductMapping::name).orElse("none"),
+                            table.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN),
                             mapping.columns().size(),
                             mapping.fixed().size(),
                             mapping.words().size());
@@ -52,7 +59,11 @@ record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> is
     /** Finds the columns and skips the remark lines. The cells are still those of the file. */
     SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
         SheetFile file = reader.with(mapping, ProductMappings.of(kind)).read(bytes, encoding);
-        return file instanceof SheetFile.Table table ? table.without(isNote) : file;
+        if (!(file instanceof SheetFile.Table found)) {
+            return file;
+        }
+        SheetFile.Table table = found.without(isNote);
+        return mapping.columns().isEmpty() ? table : table.orProduct(ProductMappings.unknown(kind));
     }
 
     private void check(Mapping mapping) {

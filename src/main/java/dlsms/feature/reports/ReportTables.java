@@ -5,6 +5,7 @@ import dlsms.feature.reports.Reports.Report;
 import dlsms.integration.sheet.SheetWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -126,6 +127,9 @@ public enum ReportTables {
         }
     };
 
+    /** All other columns have numbers. */
+    private static final Set<String> TEXT_COLUMNS = Set.of("area", "weekday", "first_day", "last_day", "kind");
+
     private final List<String> header;
 
     ReportTables(String... header) {
@@ -142,6 +146,6 @@ public enum ReportTables {
     /** @param excel true for an Excel workbook, false for CSV */
     public byte[] file(Report report, boolean excel) {
         var rows = Stream.concat(Stream.of(header), rows(report));
-        return SheetWriter.file(rows.toList(), excel);
+        return SheetWriter.file(rows.toList(), excel, column -> !TEXT_COLUMNS.contains(header.get(column)));
     }
 }

@@ -33,7 +33,23 @@ final class CellText {
     /** Matches more combining marks in a row than any language uses (Unicode Standard Annex 15, section 13). */
     private static final Pattern MARK_RUN = Pattern.compile("[\\p{M}\\x{ff9e}\\x{ff9f}]{31}");
 
+    /** Matches the escapes of PHP's {@code htmlspecialchars}, which may have been applied more than once. */
+    private static final Pattern HTML_ESCAPE = Pattern.compile("&(?:amp;){0,2}(amp|lt|gt|quot|apos|#0?39|#x27);");
+
     private CellText() {}
+
+    static String withoutHtmlEscapes(String cell) {
+        if (cell.indexOf('&') < 0) {
+            return cell;
+        }
+        return HTML_ESCAPE.matcher(cell).replaceAll(escape -> switch (escape.group(1)) {
+            case "amp" -> "&";
+            case "lt" -> "<";
+            case "gt" -> ">";
+            case "quot" -> "\"";
+            default -> "'";
+        });
+    }
 
     /** Returns a cell's text with whitespace normalized and with invisible characters and formula escapes removed. */
     static String read(String cell) {

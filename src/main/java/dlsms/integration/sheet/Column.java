@@ -15,28 +15,49 @@ import java.util.stream.Stream;
  * @param vague fallback titles that apply only if none of {@code titles} is present
  * @param isIgnoredIfAmbiguous whether the column is ignored if several titles match it, instead of refusing the table
  */
-public record Column(String name, Set<String> titles, Set<String> vague, boolean isIgnoredIfAmbiguous) {
+public record Column(
+        String name, Set<String> titles, Set<String> vague, boolean isIgnoredIfAmbiguous, Content content) {
+
+    /** What the cells hold, as far as it matters for reading a file. */
+    public enum Content {
+        /** IDs and labels, which are read as their number format shows them. */
+        IDENTIFIERS,
+        /** Dates, which are checked for {@link HalfConvertedDates}. */
+        DATES,
+        OTHER
+    }
 
     private static final Pattern MARKS = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /** Creates a column whose name is also one of its titles. */
     public static Column of(String name, String... others) {
-        return new Column(name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of(), false);
+        return new Column(
+                name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of(), false, Content.OTHER);
     }
 
     /** Creates a column whose name is not one of its titles, because files use that title for other things too. */
     public static Column titledOnly(String name, String... titles) {
-        return new Column(name, keys(Stream.of(titles)), Set.of(), false);
+        return new Column(name, keys(Stream.of(titles)), Set.of(), false, Content.OTHER);
     }
 
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
     public Column orElse(String... others) {
-        return new Column(name, titles, keys(Stream.of(others)), isIgnoredIfAmbiguous);
+        return new Column(name, titles, keys(Stream.of(others)), isIgnoredIfAmbiguous, content);
     }
 
     /** Returns a copy for a table in which released versions ignore this column, so that their files stay valid. */
     public Column ignoredIfAmbiguous() {
-        return new Column(name, titles, vague, true);
+        return new Column(name, titles, vague, true, content);
+    }
+
+    /** Returns a copy whose cells hold {@link Content#IDENTIFIERS}. */
+    public Column identifiers() {
+        return new Column(name, titles, vague, isIgnoredIfAmbiguous, Content.IDENTIFIERS);
+    }
+
+    /** Returns a copy whose cells hold {@link Content#DATES}. */
+    public Column dates() {
+        return new Column(name, titles, vague, isIgnoredIfAmbiguous, Content.DATES);
     }
 
     private static Set<String> keys(Stream<String> titles) {

@@ -111,6 +111,6 @@ final class CsvRows implements RawRows {
             FileLimit.CELL_CHARS.check(cells.get(place).length());
             row.set(place, CellText.read(cells.get(place)));
         }
-        return row.build(number);
+        return row.build(number, false);
     }
 }

@@ -145,7 +145,27 @@ public final class DateCells {
         return whole(clean(cell), order).flatMap(typed -> typed.date(0, 0));
     }
 
+    /** Parses a valid date with its year. A month's name that differs between languages needs a fitting weekday. */
     private static Optional<Typed> whole(String text, Order order) {
+        return valid(text, order).or(() -> {
+            List<Typed> readings = translated(text, order);
+            return readings.size() == 1 ? Optional.of(readings.getFirst()) : Optional.empty();
+        });
+    }
+
+    private static List<Typed> translated(String text, Order order) {
+        return ForeignDates.translations(text).stream()
+                .flatMap(english -> valid(english, order).stream())
+                .map(typed -> new Typed(typed.year(), typed.month(), typed.day(), Optional.empty()))
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<Typed> valid(String text, Order order) {
+        return commonForm(text, order).filter(typed -> typed.date(0, 0).isPresent());
+    }
+
+    private static Optional<Typed> commonForm(String text, Order order) {
         if (SERIAL.matcher(text).matches()) {
             LocalDate date = DAY_ZERO.plusDays(Long.parseLong(text.replaceAll("\\..*", "")));
             return Optional.of(new Typed(date.getYear(), date.getMonthValue(), date.getDayOfMonth(), Optional.empty()));
@@ -287,15 +307,16 @@ public final class DateCells {
         return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
     }
 
-    /** Returns whether the cell contains a date that could be either month-day or day-month. */
+    /** Returns whether the cell contains a date that could be month-day or day-month, or in two languages' months. */
     public static boolean isAmbiguous(String cell) {
         String text = clean(cell);
-        return order(List.of(text)) == Order.UNKNOWN
-                && SLASHES.matcher(text)
-                        .results()
-                        .anyMatch(found -> !found.group(1).equals(found.group(3))
-                                && Integer.parseInt(found.group(1)) <= MONTHS
-                                && Integer.parseInt(found.group(3)) <= MONTHS);
+        return translated(text, Order.UNKNOWN).size() > 1
+                || order(List.of(text)) == Order.UNKNOWN
+                        && SLASHES.matcher(text)
+                                .results()
+                                .anyMatch(found -> !found.group(1).equals(found.group(3))
+                                        && Integer.parseInt(found.group(1)) <= MONTHS
+                                        && Integer.parseInt(found.group(3)) <= MONTHS);
     }
 
     /**

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Names of weekdays and months in English, German and Chinese, with common abbreviations. They are listed here because
- * a minimal Java runtime has only the English names.
+ * Names of weekdays and months in English, German and Chinese, with common abbreviations. {@link ForeignDates} has
+ * the other languages.
  */
 final class DayNames {
 
@@ -82,7 +82,7 @@ final class DayNames {
 
     /** Parses the name of a weekday. Returns empty if the name is unknown. */
     static Optional<DayOfWeek> weekday(String typed) {
-        return Optional.ofNullable(WEEKDAYS.get(key(typed)));
+        return Optional.ofNullable(WEEKDAYS.get(key(typed))).or(() -> ForeignDates.weekday(typed.strip()));
     }
 
     /** Parses the name of a month. Returns empty if the name is unknown. */

@@ -86,7 +86,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixed, Li
                         .put(CellText.read(each.word()), CellText.read(each.meaning())));
         return (column, cell) -> Optional.ofNullable(
                         byColumn.getOrDefault(column, Map.of()).get(cell))
-                .or(() -> table.product().flatMap(product -> product.meaning(column, cell)))
+                .or(() -> table.product().map(product -> product.meaning(column, cell)))
                 .orElse(cell);
     }
 }

@@ -13,8 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ public final class MomentCells {
     private static final int YEARS_AHEAD_MAX = 3;
 
     private static final int DAY_SECONDS = 86_400;
+    private static final int ONE_AM_MINUTES = 60;
+    private static final int ONE_PM_MINUTES = 780;
 
     /** Matches a date with a time. The groups are the date, the time, its seconds, am or pm, and the offset. */
     private static final Pattern WITH_TIME = Pattern.compile(
@@ -37,6 +40,18 @@ public final class MomentCells {
                     + "(?::(?<seconds>[0-5][0-9](?:[.,][0-9]{1,6})?)(?:(?<=[0-9]{6})[0-9]+)?)?"
                     + "(?<half> ?(?:uhr|h|[ap]\\.?m\\.?))? ?(?<offset>Z|UTC|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)?",
             Pattern.CASE_INSENSITIVE);
+
+    /** Matches a time anywhere in a cell, as in "09:00 - Tuesday 03 November 2026" or "… 2026 klo 9.00". */
+    private static final Pattern ANY_TIME = Pattern.compile(
+            "(?<before>[上下]午|午[前後]|오[전후])? ?(?<![0-9.:+])(?<hour>[0-9]{1,2})(?:[:.]| ?h ?)(?<minute>[0-9]{2})"
+                    + "(?:[:.][0-5][0-9])?(?![.:]?[0-9])(?: ?(?<after>[ap])\\.? ?m\\b\\.?)?",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Set<String> AFTERNOON = Set.of("下午", "午後", "오후");
+    private static final Pattern LOOSE_ENDS = Pattern.compile("^[ ,–-]+|[ ,–-]+$");
+
+    /** The length up to which a cell is searched for {@link #ANY_TIME}. */
+    private static final int CELL_CHARS_MAX = 100;
 
     /** Matches a serial date: the days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
     private static final Pattern SERIAL = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
@@ -72,6 +87,11 @@ public final class MomentCells {
         return fitting.size() == 1 ? fitting.getFirst() : this;
     }
 
+    /** Returns whether the cell's date could be two dates. */
+    public static boolean isAmbiguous(String cell) {
+        return DateCells.isAmbiguous(datePart(cell));
+    }
+
     /** Returns whether the cell's date has a weekday but no year, as in "Tue, 11/03 9:00 AM". */
     public static boolean lacksYear(String cell) {
         return DateCells.lacksYear(datePart(cell));
@@ -98,8 +118,15 @@ public final class MomentCells {
      * @param minutes the minutes after midnight
      * @param seconds the part of a minute, which {@link #at} ignores
      * @param offset the UTC offset, or empty for a local time
+     * @param isHalfSaid whether the text contains am or pm
      */
-    public record Moment(Optional<LocalDate> date, int minutes, Duration seconds, Optional<ZoneOffset> offset) {
+    public record Moment(
+            Optional<LocalDate> date, int minutes, Duration seconds, Optional<ZoneOffset> offset, boolean isHalfSaid) {
+
+        /** Returns whether the time could be from a 12-hour clock without am or pm. */
+        public boolean canBeEitherHalf() {
+            return !isHalfSaid && offset.isEmpty() && minutes >= ONE_AM_MINUTES && minutes < ONE_PM_MINUTES;
+        }
 
         /** @param day the date to use if the cell has none */
         public Instant at(LocalDate day, ZoneId local) {
@@ -113,6 +140,10 @@ public final class MomentCells {
      */
     public Optional<Moment> moment(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        return commonForm(text).or(() -> withTimeAnywhere(text));
+    }
+
+    private Optional<Moment> commonForm(String text) {
         Matcher parts = WITH_TIME.matcher(text);
         if (parts.matches()) {
             return withTime(parts);
@@ -134,9 +165,9 @@ public final class MomentCells {
     private Optional<Moment> withTime(Matcher parts) {
         Optional<String> typed = Optional.ofNullable(parts.group("date"));
         Optional<LocalDate> date = typed.flatMap(this::date);
-        OptionalInt minutes = TimeCells.minutes(
+        Optional<TimeCells.Clock> clock = TimeCells.clock(
                 parts.group("time") + Optional.ofNullable(parts.group("half")).orElse(""));
-        if (minutes.isEmpty() || typed.isPresent() && date.isEmpty()) {
+        if (clock.isEmpty() || typed.isPresent() && date.isEmpty()) {
             return Optional.empty();
         }
         try {
@@ -145,20 +176,52 @@ public final class MomentCells {
             Duration seconds = Optional.ofNullable(parts.group("seconds"))
                     .map(text -> Duration.parse("PT" + text + "S"))
                     .orElse(Duration.ZERO);
-            return Optional.of(new Moment(date, minutes.getAsInt(), seconds, offset));
+            return Optional.of(new Moment(
+                    date, clock.get().minutes(), seconds, offset, clock.get().isHalfSaid()));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
     }
 
     private static Optional<Moment> timeOfDay(String text) {
-        return TimeCells.minutes(text.replace(',', '.')).stream()
-                .mapToObj(minutes -> local(Optional.empty(), minutes))
+        return TimeCells.clock(text.replace(',', '.')).map(clock -> local(Optional.empty(), clock));
+    }
+
+    private Optional<Moment> withTimeAnywhere(String text) {
+        if (text.length() > CELL_CHARS_MAX) {
+            return Optional.empty();
+        }
+        return ANY_TIME.matcher(text)
+                .results()
+                .flatMap(time -> {
+                    String before = text.substring(0, time.start());
+                    String after = text.substring(time.end());
+                    return moment(before + " " + after, time, half(time))
+                            .or(() -> ForeignDates.half(after).flatMap(half -> moment(before, time, half)))
+                            .stream();
+                })
                 .findFirst();
     }
 
+    private Optional<Moment> moment(String day, MatchResult time, String half) {
+        return date(LOOSE_ENDS.matcher(day).replaceAll(""))
+                .flatMap(date -> TimeCells.clock(time.group("hour") + ":" + time.group("minute") + half)
+                        .map(clock -> local(Optional.of(date), clock)));
+    }
+
+    private static String half(MatchResult time) {
+        return Optional.ofNullable(time.group("before"))
+                .map(word -> AFTERNOON.contains(word) ? "pm" : "am")
+                .or(() -> Optional.ofNullable(time.group("after")).map(letter -> letter + "m"))
+                .orElse("");
+    }
+
+    private static Moment local(Optional<LocalDate> date, TimeCells.Clock clock) {
+        return new Moment(date, clock.minutes(), Duration.ZERO, Optional.empty(), clock.isHalfSaid());
+    }
+
     private static Moment local(Optional<LocalDate> date, int minutes) {
-        return new Moment(date, minutes, Duration.ZERO, Optional.empty());
+        return new Moment(date, minutes, Duration.ZERO, Optional.empty(), false);
     }
 
     /** Parses a date. Returns empty if the cell is not a date, or if its day/month order is ambiguous in this table. */

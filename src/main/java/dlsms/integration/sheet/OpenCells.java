@@ -68,6 +68,9 @@ public final class OpenCells {
 
     private static final int LATE_MORNING = ClockTime.minutes("10:00").orElseThrow();
 
+    private static final int NOON = ClockTime.minutes("12:00").orElseThrow();
+    private static final int ONE_PM = ClockTime.minutes("13:00").orElseThrow();
+
     private OpenCells() {}
 
     /** The result of reading the cells. */
@@ -167,7 +170,8 @@ public final class OpenCells {
             return opens.canBeLater() && opens.later() < closes.minutes(); // such as 8:00 to 10:00 pm
         }
         boolean endsEarly = closes.minutes() < opens.minutes() && closes.minutes() < LATE_MORNING; // 9:00 to 5:00
+        boolean isNoonHour = opens.minutes() >= NOON && opens.minutes() < ONE_PM; // 12:00 to 1:00
         return closes.canBeLater()
-                && (opens.isHalfSaid() || opens.canBeLater() && (endsEarly || opens.minutes() < MORNING));
+                && (opens.isHalfSaid() || isNoonHour || opens.canBeLater() && (endsEarly || opens.minutes() < MORNING));
     }
 }

@@ -107,12 +107,17 @@ final class PackedLines {
                 Arrays.asList(rows.get(index).split(SEPARATOR, -1)).iterator();
         int number = Integer.parseInt(fields.next());
         var cells = new HashMap<String, String>();
-        columns.values().forEach(name -> cells.merge(name, fields.next(), (one, next) -> (one + " " + next).strip()));
+        columns.values().forEach(name -> cells.merge(name, fields.next(), PackedLines::joined));
         var others = new LinkedHashMap<String, String>();
         while (fields.hasNext()) {
             int place = Integer.parseInt(fields.next());
             others.putIfAbsent(title(place).isEmpty() ? untitled(place) : title(place), fields.next());
         }
         return new SheetFile.Line(number, cells, others);
+    }
+
+    /** Joins two cells with the same name. An error value replaces the other cell, so that it is still recognized. */
+    private static String joined(String one, String next) {
+        return ErrorValues.isOne(one) ? one : ErrorValues.isOne(next) ? next : (one + " " + next).strip();
     }
 }

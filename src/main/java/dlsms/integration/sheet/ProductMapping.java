@@ -2,22 +2,23 @@ package dlsms.integration.sheet;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The stored mapping for one export of another product.
  *
- * @param titles the titles that together identify the export, as {@link Column#key keys}
+ * @param titles the titles that together identify the export, each with its translations, as {@link Column#key keys}
  * @param columns maps titles to column names; an empty name means that the column is ignored
  * @param words the replacements for each column, of which the first that matches applies
  */
 public record ProductMapping(
-        String name, List<String> titles, Map<String, String> columns, Map<String, List<Replacement>> words) {
+        String name, List<List<String>> titles, Map<String, String> columns, Map<String, List<Replacement>> words) {
 
     public ProductMapping {
-        titles = titles.stream().map(Column::key).toList();
+        titles = titles.stream()
+                .map(same -> same.stream().map(Column::key).toList())
+                .toList();
     }
 
     /**
@@ -26,15 +27,22 @@ public record ProductMapping(
      */
     public record Replacement(Pattern cell, String meaning) {}
 
-    Optional<String> meaning(String column, String cell) {
+    /** @param keys the {@link Column#key keys} of a file's titles */
+    boolean fits(List<String> keys) {
+        return titles.stream().allMatch(same -> same.stream().anyMatch(keys::contains));
+    }
+
+    /** Returns the text to read instead of a cell: without HTML escapes, and with this product's words replaced. */
+    String meaning(String column, String escaped) {
+        String cell = CellText.withoutHtmlEscapes(escaped);
         for (Replacement each : words.getOrDefault(column, List.of())) {
             Matcher matcher = each.cell().matcher(cell);
             if (cell.length() <= FileLimit.MAPPING_CHARS.max() && matcher.matches()) {
                 var meaning = new StringBuilder();
                 matcher.appendReplacement(meaning, each.meaning());
-                return Optional.of(meaning.toString());
+                return meaning.toString();
             }
         }
-        return Optional.empty();
+        return cell;
     }
 }

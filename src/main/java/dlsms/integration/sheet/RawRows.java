@@ -2,9 +2,12 @@ package dlsms.integration.sheet;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** One possible way to read a file as a table, before its columns are identified: a sheet, or a CSV separator. */
 interface RawRows {
@@ -26,11 +29,25 @@ interface RawRows {
     /**
      * @param number the row number as a spreadsheet shows it, starting at 1
      * @param cells the cells up to the last one that is not empty
+     * @param shown computes the text of cells whose number format changes it, by position
+     * @param isHidden whether the spreadsheet hides the row, as a filter does
      */
-    record Row(int number, List<String> cells) {
+    record Row(int number, List<String> cells, Map<Integer, Supplier<String>> shown, boolean isHidden) {
 
         String cell(int place) {
             return place < cells.size() ? cells.get(place) : "";
+        }
+
+        /** Returns the row with the cells at these positions as their number formats show them. */
+        Row asShown(List<Integer> places) {
+            if (shown.isEmpty()) {
+                return this;
+            }
+            List<String> texts = new ArrayList<>(cells);
+            places.stream()
+                    .filter(shown::containsKey)
+                    .forEach(place -> texts.set(place, shown.get(place).get()));
+            return new Row(number, texts, Map.of(), isHidden);
         }
     }
 
@@ -39,6 +56,7 @@ interface RawRows {
 
         private final ReadBudget budget;
         private final List<String> cells = new ArrayList<>();
+        private final Map<Integer, Supplier<String>> shown = new HashMap<>();
         private int chars;
         private int counted;
 
@@ -61,10 +79,15 @@ interface RawRows {
             cells.set(place, text);
         }
 
-        Row build(int number) {
+        /** Notes how the number format shows a cell that is not empty. */
+        void show(int place, Supplier<String> text) {
+            shown.put(place, text);
+        }
+
+        Row build(int number, boolean isHidden) {
             // Gaps take time too, although a workbook has no elements for them.
             budget.spend(FileLimit.CELLS, Math.max(0, cells.size() - counted));
-            return new Row(number, cells);
+            return new Row(number, cells, shown, isHidden);
         }
     }
 }

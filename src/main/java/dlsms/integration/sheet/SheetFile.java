@@ -1,6 +1,7 @@
 package dlsms.integration.sheet;
 
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -18,8 +20,15 @@ import java.util.stream.Stream;
 /** The result of reading a spreadsheet or CSV file. */
 public sealed interface SheetFile {
 
-    /** The maximum number of skipped rows to list individually. The rest are only counted. */
+    /** The maximum number of rows, sheets or words that a remark lists individually. The rest are only counted. */
     int NOTES_NAMED_MAX = 3;
+
+    /** Lists the first items for a remark, and counts the rest. */
+    static String listed(Collection<?> items) {
+        int more = items.size() - NOTES_NAMED_MAX;
+        return items.stream().limit(NOTES_NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
 
     /**
      * A table that was read successfully.
@@ -27,7 +36,7 @@ public sealed interface SheetFile {
      * @param format a description of the format and encoding, which helps users diagnose garbled characters
      * @param columns the names of the recognized columns
      * @param titles all column titles in order, each mapped to the recognized column's name or to an empty string
-     * @param product the stored mapping that fits the titles, if any
+     * @param product the stored mapping that applies, if any
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
      */
@@ -44,6 +53,16 @@ public sealed interface SheetFile {
             return titles.keySet().stream()
                     .filter(title -> titles.get(title).isEmpty())
                     .toList();
+        }
+
+        /** Returns the table with a remark added to the description of its format. */
+        public Table remarked(String remark) {
+            return new Table(format + ", " + remark, columns, titles, product, lines);
+        }
+
+        /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
+        public Table orProduct(ProductMapping fallback) {
+            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -102,6 +121,13 @@ public sealed interface SheetFile {
          * Returns the table without remark rows such as totals. The skipped rows are listed in the format description.
          */
         public Table without(Predicate<Line> isNote) {
+            return without(
+                    isNote,
+                    line -> line.firstText().map(text -> " '" + text + "'").orElse(""));
+        }
+
+        /** @param description gives the text that follows the number of a skipped row */
+        public Table without(Predicate<Line> isNote, Function<Line, String> description) {
             var notes = new BitSet();
             for (int index = 0; index < lines.size(); index++) {
                 ReadBudget.stopIfInterrupted();
@@ -113,8 +139,7 @@ public sealed interface SheetFile {
             String named = notes.stream()
                     .limit(NOTES_NAMED_MAX)
                     .mapToObj(lines::get)
-                    .map(line -> "row " + line.row()
-                            + line.firstText().map(text -> " '" + text + "'").orElse(""))
+                    .map(line -> "row " + line.row() + description.apply(line))
                     .collect(Collectors.joining(", "));
             int[] kept = IntStream.range(0, lines.size())
                     .filter(index -> !notes.get(index))

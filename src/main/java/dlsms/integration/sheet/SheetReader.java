@@ -5,6 +5,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,12 @@ public final class SheetReader {
 
     /** The number of rows at the top of a file that are searched for the header row. */
     private static final int HEADER_ROWS = 20;
+
+    /** The other workbook formats that are ZIP archives, by an entry that identifies them. */
+    private static final Map<String, String> OTHER_WORKBOOKS = Map.of(
+            "content.xml", "an OpenDocument file (.ods)",
+            "Index/Document.iwa", "a file of Apple Numbers",
+            "xl/workbook.bin", "a binary Excel file (.xlsb)");
 
     private final List<Column> known;
     private final List<Column> needed;
@@ -49,8 +56,12 @@ public final class SheetReader {
         return known.stream().map(Column::name).toList();
     }
 
-    /** A candidate header row. */
-    private record Header(RawRows rows, int at, TitleRow top) {
+    /**
+     * A candidate header row.
+     *
+     * @param identifiers the positions of the columns that are read as their number formats show them
+     */
+    private record Header(RawRows rows, int at, TitleRow top, List<Integer> identifiers) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
@@ -58,7 +69,7 @@ public final class SheetReader {
             return rows.read(row -> position.getAndIncrement() <= at
                     || row.cells().isEmpty()
                     || row.cells().equals(top.titles())
-                    || visitor.test(row));
+                    || visitor.test(row.asShown(identifiers)));
         }
 
         boolean hasData() throws IOException {
@@ -84,19 +95,60 @@ public final class SheetReader {
         }
         var budget = new ReadBudget();
         try {
-            boolean isWorkbook = ZipParts.isArchive(file);
-            List<RawRows> candidates =
-                    isWorkbook ? XlsxWorkbook.sheets(file, budget) : CsvRows.of(file, encoding, budget);
-            List<RawRows> best = bestMatches(candidates);
-            if (best.isEmpty()) {
-                return withoutHeader(candidates);
-            }
-            return isWorkbook && best.size() > 1 ? onlyOne(best, budget) : table(best.getFirst(), budget);
+            return ZipParts.isArchive(file)
+                    ? workbook(new ZipParts(file, budget), budget)
+                    : text(CsvRows.of(file, encoding, budget), budget);
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
         } catch (IOException e) {
             return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
         }
+    }
+
+    private SheetFile text(List<RawRows> separators, ReadBudget budget) throws IOException {
+        List<RawRows> best = bestMatches(separators);
+        return best.isEmpty() ? withoutHeader(separators) : table(best.getFirst(), "", budget);
+    }
+
+    /** Reads the sheet with the most recognized columns. Fails if several are equal, such as two years' lists. */
+    private SheetFile workbook(ZipParts parts, ReadBudget budget) throws IOException {
+        Optional<String> other =
+                OTHER_WORKBOOKS.keySet().stream().filter(parts::has).findAny();
+        if (other.isPresent()) {
+            return new SheetFile.Unreadable("this is " + OTHER_WORKBOOKS.get(other.get())
+                    + ", which can't be imported: open it, and save or export it as .xlsx or as CSV");
+        }
+        List<RawRows> sheets = XlsxWorkbook.sheets(parts, budget);
+        List<RawRows> filled = new ArrayList<>();
+        for (RawRows sheet : sheets) {
+            Optional<Header> header = header(sheet);
+            if (header.isPresent() && header.get().hasData()) {
+                filled.add(sheet);
+            }
+        }
+        List<RawRows> best = bestMatches(filled.isEmpty() ? sheets : filled);
+        if (best.isEmpty()) {
+            return withoutHeader(sheets);
+        }
+        if (best.size() > 1 && !filled.isEmpty()) {
+            return new SheetFile.Unreadable("several sheets have such a table: "
+                    + best.stream().map(RawRows::format).collect(Collectors.joining("; "))
+                    + ". Save the one that is meant as a file of its own");
+        }
+        return table(best.getFirst(), unread(sheets, best.getFirst()), budget);
+    }
+
+    /** Returns a remark that names the other sheets, except empty ones. */
+    private static String unread(List<RawRows> sheets, RawRows chosen) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (RawRows sheet : sheets) {
+            if (sheet != chosen && sheet instanceof XlsxRows other && !other.isEmpty()) {
+                names.add("'" + other.name() + "'");
+            }
+        }
+        return names.isEmpty()
+                ? ""
+                : ", without the sheet" + (names.size() == 1 ? " " : "s ") + SheetFile.listed(names);
     }
 
     /** Returns the candidates with the most recognized columns. Their headers are not kept, as they may be large. */
@@ -109,21 +161,6 @@ public final class SheetReader {
                             .add(rows));
         }
         return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
-    }
-
-    /** Chooses among equally good sheets. Fails if several have data, such as this year's and last year's. */
-    private SheetFile onlyOne(List<RawRows> sheets, ReadBudget budget) throws IOException {
-        List<RawRows> filled = new ArrayList<>();
-        for (RawRows sheet : sheets) {
-            if (header(sheet).orElseThrow().hasData()) {
-                filled.add(sheet);
-            }
-        }
-        return filled.size() > 1
-                ? new SheetFile.Unreadable("several sheets have such a table: "
-                        + filled.stream().map(RawRows::format).collect(Collectors.joining("; "))
-                        + ". Save the one that is meant as a file of its own")
-                : table(sheets.getFirst(), budget);
     }
 
     /** Explains why no header was found, and guesses the titles by taking the fullest row near the top of the file. */
@@ -162,7 +199,10 @@ public final class SheetReader {
         List<RawRows.Row> top = new ArrayList<>();
         readTop(rows, top); // a failure is reported only if this candidate is chosen
         return IntStream.range(0, top.size())
-                .mapToObj(at -> new Header(rows, at, titleRow(top.get(at).cells())))
+                .mapToObj(at -> {
+                    TitleRow titles = titleRow(top.get(at).cells());
+                    return new Header(rows, at, titles, placesOf(Column.Content.IDENTIFIERS, titles));
+                })
                 .filter(header -> isHeader(header.top()))
                 .max(Comparator.comparing(header -> header.top().columns().size()));
     }
@@ -181,24 +221,46 @@ public final class SheetReader {
                                         || mapping.fixed().containsKey(name));
     }
 
-    private SheetFile table(RawRows rows, ReadBudget budget) throws IOException {
+    private SheetFile table(RawRows rows, String remark, ReadBudget budget) throws IOException {
         Header header = header(rows).orElseThrow();
         TitleRow top = header.top();
         var lines = new PackedLines(top.titles(), top.columns(), top.leftOut(), budget);
+        List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
+        var dates = new HalfConvertedDates();
+        List<Integer> hidden = new ArrayList<>();
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
+            datePlaces.forEach(place -> dates.add(row.cell(place), row.number()));
+            if (row.isHidden()) {
+                hidden.add(row.number());
+            }
             return true;
         });
         if (failure.isPresent()) {
             return new SheetFile.Unreadable(failure.get().why());
         }
+        String included = hidden.isEmpty()
+                ? ""
+                : ", including the hidden or filtered row" + (hidden.size() == 1 ? " " : "s ")
+                        + SheetFile.listed(hidden);
         return top.duplicate()
+                .or(dates::refusal)
                 .<SheetFile>map(why -> new SheetFile.Unreadable(why, top.names()))
                 .orElseGet(() -> new SheetFile.Table(
-                        rows.format() + top.remarks(),
+                        rows.format() + remark + included + top.remarks(),
                         top.columns().values().stream().distinct().toList(),
                         top.names(),
                         top.product(),
                         lines.lines()));
+    }
+
+    private List<Integer> placesOf(Column.Content content, TitleRow top) {
+        List<String> names = known.stream()
+                .filter(column -> column.content() == content)
+                .map(Column::name)
+                .toList();
+        return top.columns().keySet().stream()
+                .filter(place -> names.contains(top.columns().get(place)))
+                .toList();
     }
 }

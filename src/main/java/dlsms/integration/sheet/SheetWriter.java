@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.dhatim.fastexcel.Workbook;
@@ -25,7 +27,12 @@ public final class SheetWriter {
 
     /** @param excel true for an Excel file, false for CSV */
     public static byte[] file(Iterable<List<String>> rows, boolean excel) {
-        return excel ? xlsx("DL-SMS", rows) : csv(rows);
+        return file(rows, excel, column -> false);
+    }
+
+    /** @param hasNumbers selects the columns, counted from 0, whose cells below the title are numbers or empty */
+    public static byte[] file(Iterable<List<String>> rows, boolean excel, IntPredicate hasNumbers) {
+        return excel ? xlsx("DL-SMS", rows, hasNumbers) : csv(rows);
     }
 
     /** Writes the rows as CSV. */
@@ -46,14 +53,23 @@ public final class SheetWriter {
 
     /** Writes the rows as an Excel file in which every cell is text. */
     public static byte[] xlsx(String name, Iterable<List<String>> rows) {
+        return xlsx(name, rows, column -> false);
+    }
+
+    private static byte[] xlsx(String name, Iterable<List<String>> rows, IntPredicate hasNumbers) {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "DL-SMS", "1.0")) {
             Worksheet sheet = workbook.newWorksheet(name);
             int row = 0;
             for (List<String> cells : rows) {
                 for (int column = 0; column < cells.size(); column++) {
-                    // Shared strings would stay in memory until the workbook is closed.
-                    sheet.inlineString(row, column, cells.get(column));
+                    String cell = cells.get(column);
+                    if (row == 0 || !hasNumbers.test(column)) {
+                        // Shared strings would stay in memory until the workbook is closed.
+                        sheet.inlineString(row, column, cell);
+                    } else if (!cell.isEmpty()) {
+                        sheet.value(row, column, new BigDecimal(cell));
+                    }
                 }
                 row += 1;
                 if (row % BATCH_ROWS == 0) {

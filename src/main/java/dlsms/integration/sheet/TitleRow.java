@@ -34,9 +34,7 @@ final class TitleRow {
     TitleRow(List<String> titles, List<Column> known, Mapping mapping, List<ProductMapping> products) {
         this.titles = titles;
         this.keys = titles.stream().map(Column::key).toList();
-        this.product = products.stream()
-                .filter(each -> keys.containsAll(each.titles()))
-                .findFirst();
+        this.product = products.stream().filter(each -> each.fits(keys)).findFirst();
         this.absent = assign(mapping.columns());
         product.ifPresent(found -> {
             // Staff may have added a column under its own name, such as student_id.

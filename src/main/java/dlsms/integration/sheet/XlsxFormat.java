@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
  * What a cell's number format says about its value.
  *
  * @param digits the length to which a number is padded with leading zeros
+ * @param code the {@link NumberFormatCode}, or an empty string if the format shows nothing but the value
  */
-record XlsxFormat(Kind kind, int digits) {
+record XlsxFormat(Kind kind, int digits, String code) {
 
     enum Kind {
         NUMBER,
@@ -20,7 +21,7 @@ record XlsxFormat(Kind kind, int digits) {
         TIME
     }
 
-    static final XlsxFormat GENERAL = new XlsxFormat(Kind.NUMBER, 0);
+    static final XlsxFormat GENERAL = new XlsxFormat(Kind.NUMBER, 0, "");
 
     /** Excel's limit. The rest of a longer format code is ignored. */
     private static final int CODE_CHARS_MAX = 255;
@@ -43,6 +44,8 @@ record XlsxFormat(Kind kind, int digits) {
 
     private static final Set<Integer> TIMES = Set.of(18, 19, 20, 21, 32, 33, 34, 35, 45, 46, 47, 55, 56);
 
+    private static final Set<Integer> TWO_DECIMALS = Set.of(2, 4, 39, 40);
+
     /** Reads a workbook's styles, and returns the format of each cell style. */
     static List<XlsxFormat> ofStyles(XmlPart xml) throws IOException {
         var defined = new HashMap<Integer, XlsxFormat>();
@@ -59,8 +62,9 @@ record XlsxFormat(Kind kind, int digits) {
                 }
             }
         }
-        DATES.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0)));
-        TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0)));
+        TWO_DECIMALS.forEach(id -> defined.putIfAbsent(id, ofCode("0.00")));
+        DATES.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0, "")));
+        TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0, "")));
         return styles.stream().map(id -> defined.getOrDefault(id, GENERAL)).toList();
     }
 
@@ -69,11 +73,13 @@ record XlsxFormat(Kind kind, int digits) {
         String start = code.substring(0, Math.min(code.length(), CODE_CHARS_MAX));
         String section = NO_CODE.matcher(start).replaceAll("").split(";", 2)[0];
         if (DATE.matcher(section).find()) {
-            return new XlsxFormat(Kind.DATE, 0);
+            return new XlsxFormat(Kind.DATE, 0, "");
         }
         if (TIME.matcher(section).find()) {
-            return new XlsxFormat(Kind.TIME, 0);
+            return new XlsxFormat(Kind.TIME, 0, "");
         }
-        return ZEROS.matcher(section).matches() ? new XlsxFormat(Kind.NUMBER, section.length()) : GENERAL;
+        return start.equalsIgnoreCase("General")
+                ? GENERAL
+                : new XlsxFormat(Kind.NUMBER, ZEROS.matcher(section).matches() ? section.length() : 0, start);
     }
 }

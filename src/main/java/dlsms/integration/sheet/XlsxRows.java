@@ -2,6 +2,7 @@ package dlsms.integration.sheet;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** Reads the rows of one sheet of an Excel file. A formula yields the result that was saved with it. */
@@ -28,15 +29,25 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         return Optional.empty();
     }
 
+    boolean isEmpty() throws IOException {
+        var found = new AtomicBoolean();
+        read(row -> {
+            found.set(!row.cells().isEmpty());
+            return !found.get();
+        });
+        return !found.get();
+    }
+
     private Row row(XmlPart xml, int number) throws IOException {
         var row = new RowBuilder(budget);
+        boolean isHidden = xml.isTrue("hidden");
         int element = xml.depth();
         int place = -1;
         while (xml.nextInside(element, "c")) {
             place = place(xml.attribute("r"), place + 1);
-            row.set(place, cell(xml));
+            readCell(xml, row, place);
         }
-        return row.build(number);
+        return row.build(number, isHidden);
     }
 
     /** Returns the column of a reference such as AB12, counted from 0. Stops counting once it is past the limit. */
@@ -51,9 +62,22 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         return column == 0 ? fallback : column - 1;
     }
 
-    private String cell(XmlPart xml) throws IOException {
+    private void readCell(XmlPart xml, RowBuilder row, int place) throws IOException {
         String type = xml.attribute("t");
-        int style = xml.number("s", -1);
+        XlsxFormat format = workbook.format(xml.number("s", -1));
+        String value = value(xml);
+        String text = value.isEmpty() ? "" : text(type, value, format);
+        row.set(place, text);
+        if (!text.isEmpty() && !format.code().isEmpty()) {
+            switch (type) {
+                case "", "n" -> row.show(place, () -> NumberFormatCode.showNumber(format.code(), text));
+                case "s", "str", "inlineStr" -> row.show(place, () -> NumberFormatCode.showText(format.code(), text));
+                default -> {} // formats don't apply to booleans and errors
+            }
+        }
+    }
+
+    private static String value(XmlPart xml) throws IOException {
         String value = "";
         int element = xml.depth();
         while (xml.nextInside(element)) {
@@ -63,11 +87,12 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
                 value = xml.richText();
             }
         }
-        if (value.isEmpty()) {
-            return "";
-        }
+        return value;
+    }
+
+    private String text(String type, String value, XlsxFormat format) throws IOException {
         return switch (type) {
-            case "", "n" -> workbook.number(value, style);
+            case "", "n" -> workbook.number(value, format);
             case "s" -> workbook.sharedString(XmlPart.number(value));
             case "b" -> Boolean.toString(XmlPart.number(value) != 0);
             default -> XlsxCell.ofText(value);

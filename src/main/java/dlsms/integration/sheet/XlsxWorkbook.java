@@ -31,8 +31,8 @@ final class XlsxWorkbook {
     }
 
     /** Returns the visible sheets, without reading their rows yet. */
-    static List<RawRows> sheets(byte[] file, ReadBudget budget) throws IOException {
-        var workbook = new XlsxWorkbook(new ZipParts(file, budget), budget);
+    static List<RawRows> sheets(ZipParts parts, ReadBudget budget) throws IOException {
+        var workbook = new XlsxWorkbook(parts, budget);
         PartNames names = workbook.readPartNames();
         List<RawRows> sheets = workbook.readSheets(names.workbook());
         workbook.readStyles(names.styles());
@@ -65,7 +65,7 @@ final class XlsxWorkbook {
         List<RawRows> sheets = new ArrayList<>();
         try (XmlPart xml = open(part)) {
             while (xml.nextInside(XmlPart.ROOT)) {
-                if (xml.is("workbookPr") && Set.of("1", "true").contains(xml.attribute("date1904"))) {
+                if (xml.is("workbookPr") && xml.isTrue("date1904")) {
                     epoch = EPOCH_1904;
                 } else if (xml.is("sheet") && !Set.of("hidden", "veryHidden").contains(xml.attribute("state"))) {
                     budget.spend(FileLimit.SHEETS, 1);
@@ -135,8 +135,11 @@ final class XlsxWorkbook {
         return text;
     }
 
-    String number(String value, int style) {
-        XlsxFormat format = style >= 0 && style < styles.size() ? styles.get(style) : XlsxFormat.GENERAL;
+    XlsxFormat format(int style) {
+        return style >= 0 && style < styles.size() ? styles.get(style) : XlsxFormat.GENERAL;
+    }
+
+    String number(String value, XlsxFormat format) {
         return XlsxCell.ofNumber(value, format, epoch);
     }
 }

@@ -102,6 +102,10 @@ final class XmlPart implements Closeable {
         return Objects.requireNonNullElse(parser.getAttributeValue(null, name), "");
     }
 
+    boolean isTrue(String attribute) {
+        return Set.of("1", "true").contains(attribute(attribute));
+    }
+
     int number(String attribute, int fallback) throws IOException {
         String value = attribute(attribute);
         return value.isEmpty() ? fallback : number(value);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MappedImportsTest {
 
@@ -154,6 +155,8 @@ class MappedImportsTest {
             Inactive            | yes      | closed: yes
             Enabled             | No       | closed: yes
             Status              | Inactive | closed: yes
+            Status              | Inactif  | closed: yes
+            Maximum Capacity    | 6        | people: 6,.*group_room: yes
             Status              | Active   | closed: no
             Status              | 0        | closed: no
             Name,Category       | a,b      | label: R1
@@ -280,6 +283,10 @@ class MappedImportsTest {
     @CsvSource({
         "Confirmed,Yes,completed",
         "Confirmed,No,no-show",
+        "Self-Booked,'',completed",
+        "Self-Booked,No,no-show",
+        "Confirmed (Payment Pending),Yes,completed",
+        "Checked Out,Yes,completed",
         "Mediated Approved,'',completed",
         "Cancelled by System,No,no-show",
         "Cancelled by System,'',cancelled",
@@ -312,6 +319,126 @@ class MappedImportsTest {
         }
         assertThat(problems(preview("reservations", mrbs.replace(";Confirmed", ";Tentative"), "")))
                 .contains("Tentative");
+    }
+
+    @Test
+    void mrbsReportIsReadInOtherLanguages() {
+        String french = """
+                Brève description;Lieu;Salle;Date de début;Date de fin;Créée par;Etat de la confirmation
+                Étude;Oak;Room 201;%1$s à 09:00;%1$s à 13:00;alind (Ada Lind);Confirmé
+                """.formatted("jeudi 13 mars 2025");
+        String polish = """
+                Strefa;Pokój;Od;Do;Autor
+                Oak;Room 201;09:00 - %1$s;13:00 - %1$s;alind (Ada Lind)
+                """.formatted("czwartek 13 marca 2025");
+        String mapping = """
+                'columns':[{'title':'Strefa','name':'branch'},{'title':'Pokój','name':'label'},
+                {'title':'Od','name':'start'},{'title':'Do','name':'end'},{'title':'Autor','name':'student_id'}]""";
+        assertThat(List.of(preview("reservations", french, ""), preview("reservations", polish, mapping)))
+                .allSatisfy(report -> assertThat(rows(report))
+                        .containsExactly(
+                                "alind at Oak, Upstairs, Room 201; 2025-03-13 09:00 to 2025-03-13 13:00, completed"));
+    }
+
+    @Test
+    void mappedFileIsCleanedUpLikeARecognisedOne() {
+        String mapping = PLACE.formatted("A") + ",'columns':[{'title':'Nom','name':'label'}]";
+        assertThat(rows(preview("seats", "Nom,x\nSalle 3Salle 3\n101101\nArt &amp;amp; Film", mapping)))
+                .map(row -> row.split(";")[0])
+                .containsExactly("Elm, A, Salle 3", "Elm, A, 101101", "Elm, A, Art & Film");
+    }
+
+    @Test
+    void htmlEscapesOfLibreBookingAreRemoved() {
+        store("seats", "branch,area,label\nOak,Upstairs,Media & Film", "");
+        store("users", "id,name,email\nuna,Una O'Hara,o'hara@uni.example", "");
+        String table = """
+                Resource,Begin,End,Reference Number,Email
+                Media &amp; Film,2025-03-13 09:00,2025-03-13 11:00,r1,o&#039;hara@uni.example""";
+        assertThat(rows(preview("reservations", table, "")).getFirst())
+                .startsWith("una at Oak, Upstairs, Media & Film;");
+    }
+
+    @Test
+    void libCalContainerIsSkippedAndItsSeatsAreAdded() {
+        JsonObject spaces =
+                preview("seats", "Location,Zone,Category,Space Name,Type (B/C)\nElm,A,x,Hall,C\nElm,A,x,R1,B", "");
+        assertThat(rows(spaces)).singleElement().asString().startsWith("Elm, A, R1;");
+        assertThat(spaces.get("format").getAsString()).endsWith("without row 2 (the container 'Hall')");
+        assertThat(rows(preview("seats", "Location,Zone,Space Name,Seat Name\nElm,A,Hall,Desk 1", ""))
+                        .getFirst())
+                .startsWith("Elm, A, Hall Desk 1;");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2025-03-03,10:15,10:15", "2025-03-03,11:20,11:00", "2025-03-03,09:00,09:01", "-,-,11:00"})
+    void earlyCheckOutEndsAReservation(String day, String time, String end) {
+        String table = """
+                Space Name,From Date,From Time,To Time,Checked Out Date,Checked Out Time
+                Room 201,2025-03-03,09:00,11:00,%s,%s""";
+        assertThat(rows(preview("reservations", table.formatted(day, time), "")).getFirst())
+                .contains("09:00 to 2025-03-03 " + end);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            users        | id,name       | alind,#N/A    | correct its formula
+            users        | id,group      | alind,#¡REF!  | correct its formula
+            users        | id,email      | alind,#NV     | correct its formula
+            users        | id,name       | alind,0       | lookup formula
+            users        | id,card       | alind,0       | lookup formula
+            users        | id,group      | alind,0       | lookup formula
+            seats        | branch,area,label      | Oak,#N/A,R9                         | correct its formula
+            loans        | branch,area,label      | Oak,#N/D,L1                         | correct its formula
+            bookingRules | rule,value,group       | minutes_max,60,#N/A                 | correct its formula
+            openingHours | date,opens,reason      | 2099-01-01,closed,#N/A              | correct its formula
+            openingHours | day,opens,closes       | Mo-Su,12:00,1:00                    | morning or afternoon
+            reservations | email,label,start,end  | #N/A,Room 201,2025-03-03 9:00,11:00 | correct its formula
+            reservations | label,start,end        | Room 201,2025-03-03 12:00,1:00      | morning or afternoon
+            reservations | label,start,end        | Room 201,2025-03-03 1:00 pm,3:00    | morning or afternoon
+            reservations | label,start,end        | Room 201,2025-03-03 1:00,3:00 pm    | morning or afternoon
+            """)
+    void unclearCellIsAProblemOfItsRow(String kind, String titles, String cells, String why) {
+        assertThat(problems(preview(kind, titles + "\n" + cells, ""))).contains("\"row\":2", why);
+    }
+
+    @Test
+    void twelveHourClockWithoutAmAndPmIsAProblemOfTheFile() {
+        String table = "label,date,start,end\nRoom 201,2025-03-03,11:00,1:00\nRoom 201,2025-03-03,2:00,4:00";
+        assertThat(problems(preview("reservations", table, ""))).contains("12-hour clock");
+    }
+
+    @Test
+    void groupZeroIsAcceptedAmongNumberedGroups() {
+        assertThat(rows(preview("users", "id,group\nn1,0\nn2,3", ""))).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Inactif",
+                "Désactivé",
+                "Inactiva",
+                "Inattivo",
+                "Inativo",
+                "Inactief",
+                "nieaktywny",
+                "Neaktivní",
+                "Неактивен",
+                "Pasif",
+                "Radié(e)",
+                "baja"
+            })
+    void inactiveStatusInAnotherLanguageBlocks(String status) {
+        assertThat(rows(preview("users", "id,name,status\nn1,Ann," + status + "\nn2,Ben,Actif", "")))
+                .map(row -> row.contains("group") + " " + row.endsWith("yes"))
+                .containsExactly("false true", "false false");
+    }
+
+    @Test
+    void unknownStatusIsNamed() {
+        assertThat(preview("users", "id,status\nn1,Bachelor", "").get("format").getAsString())
+                .endsWith("the status 'Bachelor' becomes the group and blocks no account");
     }
 
     @Test

@@ -20,6 +20,8 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -31,6 +33,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.dhatim.fastexcel.reader.CellType;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.Test;
 
 class ReportsTest {
@@ -101,6 +106,18 @@ class ReportsTest {
                 .last()
                 .asString()
                 .contains(",480,");
+    }
+
+    @Test
+    void figuresInAWorkbookAreNumbers() throws IOException {
+        var day = LocalDate.of(2026, 12, 7);
+        var all = new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS, false);
+        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(ReportTables.AREAS.file(all, true)))) {
+            Row area = workbook.getFirstSheet().read().getLast();
+            assertThat(area.getCell(0).getType()).isEqualTo(CellType.STRING);
+            assertThat(area.getCell(7).asNumber()).isEqualByComparingTo("480");
+        }
+        assertThat(ReportTables.values()).allMatch(table -> table.file(all, true).length > 0);
     }
 
     @Test

@@ -54,6 +54,8 @@ const names = {
   source_id: 'staff.column-source-id',
   created: 'staff.column-created',
   checked_in: 'staff.column-checked-in',
+  checked_out: 'staff.column-checked-out',
+  container: 'staff.column-container',
   check_in_proof: 'staff.column-proof',
   seat_released: 'staff.column-released',
   continued_by_move: 'staff.column-continued',

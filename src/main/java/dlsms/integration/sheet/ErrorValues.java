@@ -1,0 +1,27 @@
+package dlsms.integration.sheet;
+
+import java.util.regex.Pattern;
+
+/** Recognizes what spreadsheets show instead of a cell's value. CSV files have it in the spreadsheet's language. */
+public final class ErrorValues {
+
+    /** The phrase that follows the quoted cell in an error message. */
+    public static final String PROBLEM =
+            "is what a spreadsheet shows instead of the text: widen the column, or correct its formula";
+
+    private static final Pattern ERROR = Pattern.compile(String.join(
+            "|",
+            "#{2,}", // a column that is too narrow
+            "#[¡¿]?[\\p{Lu}\\p{Lo}][\\p{Lu}\\p{Lo}/._ 0]*[!?]", // #REF!, #¿NOMBRE?, #DIV/0!
+            "#\\p{Lu}[/.]\\p{Lu}\\.?", // #N/A, #N/D, #Н/Д
+            "#\\p{Lu}+(?:_\\p{Lu}+)+", // #GETTING_DATA, #NENÍ_K_DISPOZICI
+            "#(?:NV|YOK|SAKNAS|PUUTTUU|HIÁNYZIK|NEDOSTUPNÝ)", // other translations of #N/A
+            "(?:Err|Error|Erro|Errore|Erreur|Fehler|Fout|Błąd|Chyba|Ошибка|错误) ?: ?5[0-9]{2}")); // LibreOffice
+
+    private ErrorValues() {}
+
+    public static boolean isOne(String cell) {
+        return (cell.startsWith("#") || cell.indexOf(':') > 2)
+                && ERROR.matcher(cell).matches();
+    }
+}

@@ -1,0 +1,86 @@
+package dlsms.integration.sheet;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Detects a table that was opened by a spreadsheet with another order of day and month. It turns 11/3/2026 into 11
+ * March, and leaves 11/16/2026 as text. Such a table has two forms of dates: texts with a number above 12, and converted
+ * dates without one. Not thread-safe.
+ */
+final class HalfConvertedDates {
+
+    /** Matches the date at the start of a cell: three parts, or a serial number. */
+    private static final Pattern DATE =
+            Pattern.compile("(?:([0-9]{1,4}[-/.]\\w{1,3}[-/.][0-9]{1,4})|([0-9]{5})(?:[.,][0-9]+)?)(?=$|[ ,T])");
+
+    /** Matches the forms whose meaning depends on the spreadsheet's language. */
+    private static final Pattern TEXT = Pattern.compile("[0-9]{1,2}[-/][0-9]{1,2}[-/][0-9]{2,4}");
+
+    private static final int MONTHS = 12;
+    private static final int CENTURY_YEARS = 100;
+
+    /** Somebody may have corrected a few converted dates, so one in this many may be impossible to swap. */
+    private static final int DATES_PER_EXCEPTION = 10;
+
+    /** The maximum number of distinct dates that are examined: more than fifty years. */
+    private static final int DATES_MAX = 20_000;
+
+    private final Map<String, Integer> firstRows = new LinkedHashMap<>();
+
+    void add(String cell, int row) {
+        Matcher date = DATE.matcher(cell);
+        if (firstRows.size() < DATES_MAX && date.lookingAt()) {
+            firstRows.putIfAbsent(date.group(1) == null ? date.group(2) : date.group(1), row);
+        }
+    }
+
+    /** Returns the refusal if day and month of some dates may have been swapped. */
+    Optional<String> refusal() {
+        List<String> texts =
+                firstRows.keySet().stream().filter(TEXT.asMatchPredicate()).toList();
+        if (DateCells.order(texts) == DateCells.Order.UNKNOWN || texts.stream().anyMatch(DateCells::isAmbiguous)) {
+            return Optional.empty();
+        }
+        Set<Integer> years = texts.stream()
+                .flatMap(text -> DateCells.date(text).stream())
+                .map(date -> date.getYear() % CENTURY_YEARS)
+                .collect(Collectors.toSet());
+        List<String> swappable = new ArrayList<>();
+        int others = 0;
+        for (String cell : firstRows.keySet()) {
+            Optional<LocalDate> date = TEXT.matcher(cell).matches() ? Optional.empty() : DateCells.date(cell);
+            if (date.isPresent() && date.get().getDayOfMonth() != date.get().getMonthValue()) {
+                if (canBeSwapped(date.get(), years)) {
+                    swappable.add(cell);
+                } else {
+                    others += 1;
+                }
+            }
+        }
+        if (swappable.isEmpty() || others * DATES_PER_EXCEPTION > swappable.size() + others) {
+            return Optional.empty();
+        }
+        return Optional.of("a spreadsheet may have swapped day and month: " + described(swappable.getFirst())
+                + ", but " + described(texts.getFirst()) + ", which it could not convert. Import the original file"
+                + " without saving it in a spreadsheet, or check the dates and write them all like 2026-12-24");
+    }
+
+    /** A spreadsheet that expects the year first reads 11/3/26 as 26 March 2011. */
+    private static boolean canBeSwapped(LocalDate date, Set<Integer> textYears) {
+        return date.getDayOfMonth() <= MONTHS
+                || textYears.contains(date.getDayOfMonth()) && !textYears.contains(date.getYear() % CENTURY_YEARS);
+    }
+
+    private String described(String date) {
+        return "row " + firstRows.get(date) + " has '" + date + "'";
+    }
+}
