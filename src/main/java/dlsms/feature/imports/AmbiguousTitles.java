@@ -10,6 +10,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.ProductMapping;
 import dlsms.integration.sheet.SheetFile;
 import java.util.EnumSet;
 import java.util.List;
@@ -52,9 +53,7 @@ final class AmbiguousTitles {
                         .map(Column::key)
                         .filter(ACTIVE.vague()::contains)
                         .isPresent()
-                && table.product()
-                        .filter(product -> product.columns().containsValue(ACTIVE.name()))
-                        .isEmpty()
+                && table.product().map(ProductMapping::titles).orElse(List.of()).isEmpty()
                 && mapping.words().stream().noneMatch(word -> word.column().equals(ACTIVE.name()))
                 && table.lines().stream()
                         .noneMatch(line -> ActivityWords.of(line.cell(ACTIVE)).isPresent());

@@ -35,6 +35,7 @@ final class TitleRow {
         this.titles = titles;
         this.keys = titles.stream().map(Column::key).toList();
         this.product = products.stream().filter(each -> each.fits(keys)).findFirst();
+        assign(Map.of(SkippedRowsFile.REASON_TITLE, ""));
         this.absent = assign(mapping.columns());
         product.ifPresent(found -> {
             // Staff may have added a column under its own name, such as student_id.
