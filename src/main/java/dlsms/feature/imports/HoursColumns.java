@@ -23,19 +23,21 @@ final class HoursColumns {
             .dates();
 
     static final Column OPENS = column(
-            "opens",
-            "Open, Opening, Opening time, Opening times, Opening hours, Opens at, Open from",
-            "Hours, Times, Time, From, Start, Start time",
-            "Öffnet, Öffnet um, Öffnung, Öffnungszeit, Öffnungszeiten, Oeffnungszeit, Oeffnungszeiten",
-            "Geöffnet, Geöffnet von, Geöffnet ab, Von, Ab, Beginn, Uhrzeit, Zeiten, Zeit",
-            "开馆, 开馆时间, 开放时间, 开门时间, 开始, 开始时间, 时间");
+                    "opens",
+                    "Open, Opening, Opening time, Opening times, Opening hours, Opens at, Open from",
+                    "Hours, Times, Time, From, Start, Start time",
+                    "Öffnet, Öffnet um, Öffnung, Öffnungszeit, Öffnungszeiten, Oeffnungszeit, Oeffnungszeiten",
+                    "Geöffnet, Geöffnet von, Geöffnet ab, Von, Ab, Beginn, Uhrzeit, Zeiten, Zeit",
+                    "开馆, 开馆时间, 开放时间, 开门时间, 开始, 开始时间, 时间")
+            .asShown();
 
     static final Column CLOSES = column(
-            "closes",
-            "Close, Closing, Closing time, Closes at, Open until, Until, Till, To, End, End time",
-            "Schließt, Schliesst, Schließt um, Schließung, Schließzeit, Schliesszeit, Schließungszeit",
-            "Geöffnet bis, Bis, Ende",
-            "闭馆, 闭馆时间, 关门时间, 关闭时间, 结束, 结束时间");
+                    "closes",
+                    "Close, Closing, Closing time, Closes at, Open until, Until, Till, To, End, End time",
+                    "Schließt, Schliesst, Schließt um, Schließung, Schließzeit, Schliesszeit, Schließungszeit",
+                    "Geöffnet bis, Bis, Ende",
+                    "闭馆, 闭馆时间, 关门时间, 关闭时间, 结束, 结束时间")
+            .asShown();
 
     static final Column REASON = column(
             "reason",

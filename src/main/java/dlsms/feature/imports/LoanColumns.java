@@ -27,12 +27,12 @@ final class LoanColumns {
                     "储物柜",
                     "柜号")
             .orElse("Number", "Place", "Seat", "Nummer", "Platz")
-            .identifiers();
+            .asShown();
     static final Column KIND = Column.of("kind", "Type", "Art", "Typ", "类型");
     static final Column OUT_OF_ORDER = Column.of("out_of_order", "Broken", "Defekt", "Außer Betrieb", "故障");
     static final Column EXTENSION = Column.of("extension_days", "Verlängerungstage", "可续借天数");
     static final Column KEY = Column.of("key", "Key number", "Key no", "Schlüssel", "Schlüsselnummer", "钥匙编号")
-            .identifiers();
+            .asShown();
     static final Column KEY_STATUS =
             Column.of("key_status", "Key issued", "Schlüsselstatus", "Schlüssel ausgegeben", "钥匙状态");
 

@@ -23,7 +23,7 @@ final class PeopleColumns {
                     Studenten-Nr., Studenten-ID, Benutzernummer, Benutzer-Nr.,
                     学号, 学生号, 学生编号, 学生学号, 学生ID, 学籍号, 学工号, 學號, 學生編號""")).orElse(titles("""
                     ID, ID number, User ID, Username, Login, Login ID, Net ID, Benutzername, Kennung, Benutzerkennung,
-                    Nutzerkennung, 证号, 账号, 用户名, 用户ID, 编号""")).identifiers();
+                    Nutzerkennung, 证号, 账号, 用户名, 用户ID, 编号""")).asShown();
 
     static final Column NAME = Column.of("name", withOwnerPrefixes("Name, Full name, Complete name, 姓名, 姓名全称"))
             .orElse(titles("""
@@ -45,7 +45,7 @@ final class PeopleColumns {
     static final Column GROUP = Column.of("group", titles("""
                     User group, Patron group, Patron category, Patron type, Borrower category, Category code,
                     Gruppe, Benutzergruppe, Nutzergruppe, Benutzertyp, Benutzerkategorie,
-                    组, 用户组, 类别, 用户类别, 用户类型, 读者类别, 读者类型""")).identifiers();
+                    组, 用户组, 类别, 用户类别, 用户类型, 读者类别, 读者类型""")).asShown();
 
     /** Some lists use the status column for enrolment ("withdrawn"), others for a group ("Bachelor"). */
     static final Column STATUS = Column.of("status", titles("""
@@ -61,7 +61,7 @@ final class PeopleColumns {
                     Student card number, Campus card, Campus card number, Kartennummer,
                     Karten-Nr., Ausweisnummer, Ausweis-Nr., Ausweis,
                     Bibliotheksausweis, Bibliotheksausweisnummer, Chipkartennummer,
-                    卡号, 一卡通号, 校园卡号, 校园一卡通号, 借书证, 借书证号, 借阅证号, 读者证号, 图书证号""")).orElse(BARCODES).identifiers();
+                    卡号, 一卡通号, 校园卡号, 校园一卡通号, 借书证, 借书证号, 借阅证号, 读者证号, 图书证号""")).orElse(BARCODES).asShown();
 
     static final Column EMAIL = Column.of("email", titles("""
                     E-mail, Mail, Email address, E-mail address, Mail address, Student email, University email,

@@ -45,7 +45,7 @@ final class ReservationColumns {
 
     static final Column SOURCE_ID = column(
                     "source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号")
-            .identifiers();
+            .asShown();
 
     static final Column PARTY_SIZE = Column.of("party_size").ignoredIfAmbiguous();
     static final Column CONTINUED = Column.of("continued_by_move").ignoredIfAmbiguous();

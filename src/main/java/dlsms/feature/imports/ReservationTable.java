@@ -45,6 +45,7 @@ import java.util.stream.Stream;
 final class ReservationTable {
 
     private static final int NOON_MINUTES = 720;
+    private static final int MORNING_MINUTES = 420;
     private static final int SAMPLED_ROWS = 1_000;
     private static final Optional<String> NO_ID = Optional.of("");
     private static final Pattern PARTY_SIZES = Pattern.compile("[1-9][0-9]{0,2}|1000");
@@ -95,14 +96,17 @@ final class ReservationTable {
             if (Stream.concat(start.stream(), end.stream()).anyMatch(time -> !time.canBeEitherHalf())) {
                 return Optional.empty();
             }
-            if (found.isEmpty()
-                    && start.isPresent()
-                    && end.isPresent()
-                    && end.get().minutes() < start.get().minutes()) {
+            if (found.isEmpty() && start.isPresent() && end.isPresent() && endsInAfternoon(start.get(), end.get())) {
                 found = Optional.of(line);
             }
         }
         return found.filter(any -> table.lines().size() > 1); // a single row reports its own problem
+    }
+
+    /** Returns whether the times look like 11:00 to 1:00, and not like a start and an end that were mixed up. */
+    private static boolean endsInAfternoon(Moment start, Moment end) {
+        return end.minutes() < Math.min(start.minutes(), MORNING_MINUTES)
+                && (end.date().isEmpty() || end.date().equals(start.date()));
     }
 
     /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */

@@ -50,14 +50,14 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                     "Zweigbibliothek",
                     "图书馆",
                     "分馆")
-            .identifiers();
+            .asShown();
     static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室")
-            .identifiers();
+            .asShown();
     static final Column LABEL = Column.of(
                     "label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号")
-            .identifiers();
+            .asShown();
     static final Column NUMBER =
-            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").identifiers();
+            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").asShown();
     private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
     private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
     private static final Column CLOSED =

@@ -63,7 +63,7 @@ final class TableRows {
             "✘", "☐", "-", "–", "—", "non", "faux", "falso", "não", "nee", "onwaar");
 
     /** Matches what a lookup formula gives for an empty cell. */
-    private static final Pattern ZERO = Pattern.compile("0+(?:[.,]0+)?");
+    private static final Pattern ZERO = Pattern.compile("0(?:[.,]0+)?");
 
     /** The text columns in which 0 can be meant, as for a ground floor. {@link PeopleTable} checks the groups. */
     private static final Set<String> NUMBERED = Set.of("area", "label", "key", "group");
@@ -161,7 +161,8 @@ final class TableRows {
     }
 
     private static Optional<String> damage(Column column, String cell) {
-        if (ErrorValues.isOne(cell) && column != PeopleColumns.ID) { // Digits checks the IDs that don't exist yet
+        // Digits checks IDs and cards, because it accepts those that exist.
+        if (ErrorValues.isOne(cell) && column != PeopleColumns.ID && column != PeopleColumns.CARD) {
             return Optional.of(ErrorValues.PROBLEM);
         }
         if (!NUMBERED.contains(column.name()) && ZERO.matcher(cell).matches()) {

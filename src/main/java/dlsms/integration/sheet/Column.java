@@ -20,8 +20,8 @@ public record Column(
 
     /** What the cells hold, as far as it matters for reading a file. */
     public enum Content {
-        /** IDs and labels, which are read as their number format shows them. */
-        IDENTIFIERS,
+        /** IDs, labels and opening times, which are read as their number format shows them. */
+        AS_SHOWN,
         /** Dates, which are checked for {@link HalfConvertedDates}. */
         DATES,
         OTHER
@@ -50,9 +50,9 @@ public record Column(
         return new Column(name, titles, vague, true, content);
     }
 
-    /** Returns a copy whose cells hold {@link Content#IDENTIFIERS}. */
-    public Column identifiers() {
-        return new Column(name, titles, vague, isIgnoredIfAmbiguous, Content.IDENTIFIERS);
+    /** Returns a copy whose cells are read {@link Content#AS_SHOWN}. */
+    public Column asShown() {
+        return new Column(name, titles, vague, isIgnoredIfAmbiguous, Content.AS_SHOWN);
     }
 
     /** Returns a copy whose cells hold {@link Content#DATES}. */

@@ -61,9 +61,9 @@ public final class SheetReader {
     /**
      * A candidate header row.
      *
-     * @param identifiers the positions of the columns that are read as their number formats show them
+     * @param shownPlaces the positions of the columns that are read as their number formats show them
      */
-    private record Header(RawRows rows, int at, TitleRow top, List<Integer> identifiers) {
+    private record Header(RawRows rows, int at, TitleRow top, List<Integer> shownPlaces) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
@@ -71,7 +71,7 @@ public final class SheetReader {
             return rows.read(row -> position.getAndIncrement() <= at
                     || row.cells().isEmpty()
                     || row.cells().equals(top.titles())
-                    || visitor.test(row.asShown(identifiers)));
+                    || visitor.test(row.asShown(shownPlaces)));
         }
 
         boolean hasData() throws IOException {
@@ -227,7 +227,7 @@ public final class SheetReader {
         return IntStream.range(0, top.size())
                 .mapToObj(at -> {
                     TitleRow titles = titleRow(top.get(at).cells());
-                    return new Header(rows, at, titles, placesOf(Column.Content.IDENTIFIERS, titles));
+                    return new Header(rows, at, titles, placesOf(Column.Content.AS_SHOWN, titles));
                 })
                 .filter(header -> isHeader(header.top()))
                 .max(Comparator.comparing(header -> header.top().columns().size()));

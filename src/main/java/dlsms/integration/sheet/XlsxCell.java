@@ -70,7 +70,7 @@ final class XlsxCell {
         if (!isSerial) {
             return number(exact, format.digits());
         }
-        return format.kind() == XlsxFormat.Kind.TIME
+        return format.kind() != XlsxFormat.Kind.DATE
                 ? time(exact)
                 : dateTime(epoch.atStartOfDay().plus(Math.round(exact.doubleValue() * DAY_MILLIS), ChronoUnit.MILLIS));
     }

@@ -18,7 +18,9 @@ record XlsxFormat(Kind kind, int digits, String code) {
     enum Kind {
         NUMBER,
         DATE,
-        TIME
+        TIME,
+        /** A time such as 5:00, with neither a leading zero nor am or pm, which may have been typed for 17:00. */
+        SHORT_TIME
     }
 
     static final XlsxFormat GENERAL = new XlsxFormat(Kind.NUMBER, 0, "");
@@ -42,8 +44,9 @@ record XlsxFormat(Kind kind, int digits, String code) {
     private static final Set<Integer> DATES =
             Set.of(14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58);
 
-    private static final Set<Integer> TIMES = Set.of(18, 19, 20, 21, 32, 33, 34, 35, 45, 46, 47, 55, 56);
+    private static final Set<Integer> TIMES = Set.of(18, 19, 32, 33, 34, 35, 45, 46, 47, 55, 56);
 
+    private static final Set<Integer> SHORT_TIMES = Set.of(20, 21);
     private static final Set<Integer> TWO_DECIMALS = Set.of(2, 4, 39, 40);
 
     /** Reads a workbook's styles, and returns the format of each cell style. */
@@ -65,6 +68,7 @@ record XlsxFormat(Kind kind, int digits, String code) {
         TWO_DECIMALS.forEach(id -> defined.putIfAbsent(id, ofCode("0.00")));
         DATES.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0, "")));
         TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0, "")));
+        SHORT_TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.SHORT_TIME, 0, "")));
         return styles.stream().map(id -> defined.getOrDefault(id, GENERAL)).toList();
     }
 
@@ -76,7 +80,7 @@ record XlsxFormat(Kind kind, int digits, String code) {
             return new XlsxFormat(Kind.DATE, 0, "");
         }
         if (TIME.matcher(section).find()) {
-            return new XlsxFormat(Kind.TIME, 0, "");
+            return new XlsxFormat(section.matches("h:mm(:ss)?") ? Kind.SHORT_TIME : Kind.TIME, 0, "");
         }
         return start.equalsIgnoreCase("General")
                 ? GENERAL

@@ -65,10 +65,18 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
     private void readCell(XmlPart xml, RowBuilder row, int place) throws IOException {
         String type = xml.attribute("t");
         XlsxFormat format = workbook.format(xml.number("s", -1));
-        String value = value(xml);
-        String text = value.isEmpty() ? "" : text(type, value, format);
+        Value value = value(xml);
+        if (value.isFormula() && value.text().equals("0") && format.kind() == XlsxFormat.Kind.NUMBER) {
+            row.set(place, text(type, "0", XlsxFormat.GENERAL)); // no format may disguise a failed lookup as an ID
+            return;
+        }
+        String text = value.text().isEmpty() ? "" : text(type, value.text(), format);
         row.set(place, text);
-        if (!text.isEmpty() && !format.code().isEmpty()) {
+        if (format.kind() == XlsxFormat.Kind.SHORT_TIME
+                && (type.isEmpty() || type.equals("n"))
+                && text.startsWith("0")) {
+            row.show(place, () -> text.substring(1));
+        } else if (!text.isEmpty() && !format.code().isEmpty()) {
             switch (type) {
                 case "", "n" -> row.show(place, () -> NumberFormatCode.showNumber(format.code(), text));
                 case "s", "str", "inlineStr" -> row.show(place, () -> NumberFormatCode.showText(format.code(), text));
@@ -77,17 +85,22 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         }
     }
 
-    private static String value(XmlPart xml) throws IOException {
+    private record Value(String text, boolean isFormula) {}
+
+    private static Value value(XmlPart xml) throws IOException {
+        boolean isFormula = false;
         String value = "";
         int element = xml.depth();
         while (xml.nextInside(element)) {
-            if (xml.is("v")) {
+            if (xml.is("f")) {
+                isFormula = true;
+            } else if (xml.is("v")) {
                 value = xml.text();
             } else if (xml.is("is")) {
                 value = xml.richText();
             }
         }
-        return value;
+        return new Value(value, isFormula);
     }
 
     private String text(String type, String value, XlsxFormat format) throws IOException {

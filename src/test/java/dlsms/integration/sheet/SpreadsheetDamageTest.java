@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests files whose content differs from what people see, or from what it was before a spreadsheet opened it. */
 class SpreadsheetDamageTest {
 
-    private static final Column ID = Column.of("id").identifiers();
+    private static final Column ID = Column.of("id").asShown();
     private static final Column DAY = Column.of("day").dates();
     private static final Column SIZE = Column.of("size");
     private static final SheetReader READER = new SheetReader(List.of(ID, DAY, SIZE), ID);
@@ -122,6 +122,23 @@ class SpreadsheetDamageTest {
             })
     void errorValuesAreRecognizedInAnyLanguage(String cell) {
         assertThat(ErrorValues.isOne(cell)).isTrue();
+    }
+
+    @Test
+    void zeroOfAFormulaIsNotPadded() {
+        byte[] file = Workbooks.zip(Workbooks.parts(Workbooks.row("<c s='3'><f>X1</f><v>0</v></c>")));
+        var table = (SheetFile.Table) READER.read(file, Optional.empty());
+        assertThat(table.lines().getFirst().cell(ID)).isEqualTo("0");
+    }
+
+    @Test
+    void timeWithoutALeadingZeroStaysUnclear() {
+        byte[] file = Workbooks.zip(Workbooks.parts(Workbooks.row("<c s='2'><v>0.125</v></c>")));
+        String closes = ((SheetFile.Table) READER.read(file, Optional.empty()))
+                .lines()
+                .getFirst()
+                .cell(ID);
+        assertThat(OpenCells.read("12:00", closes)).isInstanceOf(OpenCells.Unclear.class);
     }
 
     @Test
