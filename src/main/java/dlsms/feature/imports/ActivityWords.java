@@ -10,6 +10,9 @@ final class ActivityWords {
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
 
+    /** Matches a feminine ending, as in "inscrit(e)" and "inactivo/a", but not the end of "n/a". */
+    private static final Pattern ENDING = Pattern.compile("(?<=\\p{L}{3})(?:\\(\\p{L}{1,3}\\)|/[ae])$");
+
     /** The stem that most European languages share, with their endings. */
     private static final String STEM =
             "(?:a(?:[ck]t|tt?)(?:i[fv]|ie[fv]|iiv|yw|yv)|актив)(?:\\p{L}{0,3}|ad[oa]|at[oa]|ated|iert|eerd|inen)";
@@ -31,9 +34,9 @@ final class ActivityWords {
         return INACTIVE.matcher(key).matches() ? Optional.of(false) : Optional.empty();
     }
 
-    /** Returns a word without case, punctuation and accents, and without an ending in brackets as in "inscrit(e)". */
+    /** Returns a word without case, punctuation, accents and {@link #ENDING}. */
     static String key(String word) {
-        String letters = Column.key(word.replaceFirst("(?:\\(\\p{L}{1,3}\\)|/[ae])$", ""));
+        String letters = Column.key(ENDING.matcher(word).replaceFirst(""));
         return ACCENTS.matcher(Normalizer.normalize(letters, Normalizer.Form.NFD))
                 .replaceAll("");
     }

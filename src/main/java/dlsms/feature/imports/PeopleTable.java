@@ -210,15 +210,16 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     /** Reports the group 0 as the result of a failed lookup, unless the library numbers its groups. */
     private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> known, TableRows rows) {
         for (Column column : List.of(GROUP, STATUS)) {
-            boolean areNumbered = known.stream()
-                            .anyMatch(user -> user.standing().group().equals("0"))
-                    || withValue(lines, column)
-                            .anyMatch(line ->
-                                    NUMBERED_GROUP.matcher(line.cell(column)).matches());
-            if (!areNumbered) {
-                withValue(lines, column)
-                        .filter(line -> line.cell(column).equals("0"))
-                        .forEach(line -> rows.problem(line, column, "'0' " + TableRows.ZERO_PROBLEM));
+            List<Integer> zeros = withValue(lines, column)
+                    .filter(line -> line.cell(column).equals("0"))
+                    .map(SheetFile.Line::row)
+                    .toList();
+            if (!zeros.isEmpty()
+                    && known.stream().noneMatch(user -> user.standing().group().equals("0"))
+                    && withValue(lines, column)
+                            .map(line -> line.cell(column))
+                            .noneMatch(NUMBERED_GROUP.asMatchPredicate())) {
+                zeros.forEach(row -> rows.problem(row, column.name(), "'0' " + TableRows.ZERO_PROBLEM));
             }
         }
     }

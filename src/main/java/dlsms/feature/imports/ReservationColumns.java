@@ -31,7 +31,8 @@ final class ReservationColumns {
 
     static final Column CREATED = column(
                     "created",
-                    "Created at, Create time, Booked, Booked at, Made, Erstellt, Erstellt am, Gebucht, Gebucht am, 创建时间, 提交时间")
+                    "Created at, Create time, Booked, Booked at, Made, Erstellt, Erstellt am, Gebucht, Gebucht am,"
+                            + " 创建时间, 提交时间")
             .dates();
 
     static final Column CHECKED_IN = column(

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Translates dates and weekdays from the languages that ICU knows. All words of a date must be from one language: a
- * month, a weekday, and words such as "de" or "à" from its date formats. ICU's own parser needs the language and format.
+ * month, a weekday, and words such as "de" or "à" from its date formats. ICU's own parser would need to be told the
+ * language and the format.
  */
 final class ForeignDates {
 

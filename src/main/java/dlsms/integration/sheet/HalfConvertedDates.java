@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Detects a table that was opened by a spreadsheet with another order of day and month. It turns 11/3/2026 into 11
- * March, and leaves 11/16/2026 as text. Such a table has two forms of dates: texts with a number above 12, and converted
- * dates without one. Not thread-safe.
+ * March, and leaves 11/16/2026 as text. Such a table has two forms of dates: texts with a number above 12, and
+ * converted dates without one. Not thread-safe.
  */
 final class HalfConvertedDates {
 

@@ -437,8 +437,10 @@ class MappedImportsTest {
 
     @Test
     void unknownStatusIsNamed() {
-        assertThat(preview("users", "id,status\nn1,Bachelor", "").get("format").getAsString())
-                .endsWith("the status 'Bachelor' becomes the group and blocks no account");
+        assertThat(preview("users", "id,status\nn1,Bachelor\nn2,n/a", "")
+                        .get("format")
+                        .getAsString())
+                .endsWith("the status 'Bachelor', 'n/a' becomes the group and blocks no account");
     }
 
     @Test

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForeignDatesTest {
 
     /** The languages into which MRBS is translated. */
-    private static final String MRBS =
-            "ca cs da de el en es eu fi fr gl he hu id it ja ko ms nb nl nn pl pt ro ru sk sl sr-Latn sv th tr zh zh-Hant";
+    private static final String MRBS = "ca cs da de el en es eu fi fr gl he hu id it ja ko ms nb nl nn"
+            + " pl pt ro ru sk sl sr-Latn sv th tr zh zh-Hant";
 
     private final MomentCells moments = new MomentCells(Stream.empty());
 
