@@ -34,9 +34,7 @@ final class TitleRow {
     TitleRow(List<String> titles, List<Column> known, Mapping mapping, List<ProductMapping> products) {
         this.titles = titles;
         this.keys = titles.stream().map(Column::key).toList();
-        this.product = products.stream()
-                .filter(each -> keys.containsAll(each.titles()))
-                .findFirst();
+        this.product = products.stream().filter(each -> each.fits(keys)).findFirst();
         assign(Map.of(SkippedRowsFile.REASON_TITLE, ""));
         this.absent = assign(mapping.columns());
         product.ifPresent(found -> {
