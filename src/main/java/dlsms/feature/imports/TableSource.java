@@ -1,15 +1,18 @@
 package dlsms.feature.imports;
 
+import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.ProductMapping;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.SkippedRowsFile;
 import dlsms.service.Failure;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,10 +21,16 @@ import org.slf4j.LoggerFactory;
  *
  * @param kind the kind of records, in the log and in {@link ProductMappings}
  * @param isNote recognizes remark lines, before words are replaced and fixed values are added
+ * @param prepare skips rows or adds remarks, after words are replaced and fixed values are added
  */
-record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
+record TableSource(
+        String kind, SheetReader reader, Predicate<SheetFile.Line> isNote, UnaryOperator<SheetFile.Table> prepare) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
+
+    TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
+        this(kind, reader, isNote, UnaryOperator.identity());
+    }
 
     /** Passes the job's mapped table to an import, and adds to its report how the table was read. */
     ImportReport take(ImportJob job, Function<SheetFile.Table, ImportReport> work) {
@@ -33,12 +42,12 @@ record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> is
                 ImportReport.unreadable(unreadable.why())
                         .with(new ImportReport.Columns(unreadable.titles(), reader.names(), List.of()));
             case SheetFile.Table table -> {
-                ImportReport report = work.apply(mapping.applyTo(table));
+                ImportReport report = importValidRows(job, table, work);
                 if (report.done() && (table.product().isPresent() || !mapping.equals(Mapping.NONE))) {
                     LOG.info(
                             "event=import-mapped kind={} product={} columns={} fixed={} words={}",
                             kind,
-                            table.product().map(ProductMapping::name).orElse("none"),
+                            table.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN),
                             mapping.columns().size(),
                             mapping.fixed().size(),
                             mapping.words().size());
@@ -49,10 +58,50 @@ record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> is
         };
     }
 
+    /** Repeats an import, which changes nothing if it finds problems, until all invalid rows are skipped. */
+    private ImportReport importValidRows(
+            ImportJob job, SheetFile.Table table, Function<SheetFile.Table, ImportReport> work) {
+        SkippedRows skipped = job.skipped();
+        if (SkippedRowsFile.isOne(table)) {
+            skipped.setFileOfSkippedRows();
+        }
+        SheetFile.Table mapped = prepare.apply(job.mapping().applyTo(table));
+        ImportReport report = work.apply(mapped);
+        ByteString file = ByteString.EMPTY;
+        while (!report.isValid() && skipped.canSkipMore()) {
+            Optional<String> refusal = skipped.endRound();
+            if (refusal.isPresent()) {
+                return report.withFileProblem(refusal.get());
+            }
+            // The next round may write, so the file must be known to fit before it.
+            Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
+            if (copy.isEmpty()) {
+                return report.withFileProblem(SkippedRowsFile.TOO_LARGE);
+            }
+            file = copy.get();
+            report = work.apply(mapped);
+        }
+        if (skipped.isEmpty() || !report.isValid()) {
+            return report;
+        }
+        if (report.done()) {
+            LOG.info("event=import-rows-skipped kind={} rows={}", kind, skipped.count());
+        }
+        return report.with(new ImportReport.Skipped(skipped.shown(), file), skipped.count());
+    }
+
+    private SheetReader readerWith(Mapping mapping) {
+        return reader.with(mapping, ProductMappings.of(kind));
+    }
+
     /** Finds the columns and skips the remark lines. The cells are still those of the file. */
     SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
-        SheetFile file = reader.with(mapping, ProductMappings.of(kind)).read(bytes, encoding);
-        return file instanceof SheetFile.Table table ? table.without(isNote) : file;
+        SheetFile file = readerWith(mapping).read(bytes, encoding);
+        if (!(file instanceof SheetFile.Table found)) {
+            return file;
+        }
+        SheetFile.Table table = found.without(isNote);
+        return mapping.columns().isEmpty() ? table : table.orProduct(ProductMappings.unknown(kind));
     }
 
     private void check(Mapping mapping) {
