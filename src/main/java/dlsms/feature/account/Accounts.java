@@ -455,11 +455,18 @@ public final class Accounts {
                         User.class)))
                 .thenApply(result -> result.map(changed -> {
                     // A password that staff have set is announced by a notice.
-                    if (call.actor().user().equals(user.id()) && !result.basis().replayed()) {
+                    if (call.actor().user().equals(user.id()) && !result.basis().replayed() && !isUnopened(user)) {
                         mails.send(changed, "password-changed");
                     }
                     return changed;
                 }));
+    }
+
+    /** Returns whether nobody could ever sign in to the account, so that its first password changes nothing. */
+    private static boolean isUnopened(User user) {
+        return user.passwordHash().isEmpty()
+                && user.standing().identities().isEmpty()
+                && user.standing().signedOut().isEmpty();
     }
 
     /**

@@ -375,6 +375,16 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
+    void firstPasswordOfAnImportedAccountIsNotAnnouncedAsAChange() {
+        administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
+        redeem("S8", SignIns.code(staff, "S8"));
+        assertThat(node.one.ownerMails).isEmpty();
+
+        redeem("S8", SignIns.code(staff, "S8"));
+        assertThat(node.one.ownerMails).containsOnly(Map.entry("new@uni.example", "password-changed"));
+    }
+
+    @Test
     void emailAboutAPasswordFromStaffCannotBeTurnedOff() {
         administrator.ok("PATCH /v1/users/1", "{'messages':'account:none'}");
         User alice = ((Result.Ok<User>) node.one
