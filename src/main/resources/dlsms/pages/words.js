@@ -69,7 +69,8 @@ const withoutRepeatedNoun = (text, label) => text.replace(/(\S+) (?=\{\{(?:seat|
 function translate(from, key, values, inEnglish = englishPlurals) {
   const plural = inEnglish.includes(key) ? englishRules : ownRules;
   const text = from[`${key}_${values.context}`]
-    ?? from[`${key}_${plural.select(Number(values.quantity ?? values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
+    ?? from[`${key}_${plural.select(Number(values.quantity ?? values.count))}`]
+    ?? from[`${key}_other`] ?? from[key] ?? key;
   const label = values.seat ?? values.label;
   return (label ? withoutRepeatedNoun(text, `${label}`) : text)
     .replace(/\{\{(\w+)\}\}/g, (all, name) => isolate(values[name] ?? all));

@@ -36,7 +36,8 @@ export function changes(report) {
   return question('change', answer, html`
     ${mildest ? html`
       ${bars(say('report.limit'), [say('report.limit'), say('report.hours-freed'), say('report.late'),
-        say('report.late-share')], trials.map((each) => [say('report.minutes', { minutes: each.minutes, count: each.minutes }),
+        say('report.late-share')], trials.map((each) => [
+    say('report.minutes', { minutes: each.minutes, count: each.minutes }),
         bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
         number(each.late_check_ins), percent(share(each.late_check_ins, all))]))}
       <p class="small">${say('report.limit-method')}</p>` : nothing}

@@ -120,7 +120,8 @@ export const reports = {
           <button class="chip" aria-pressed=${first === state.first && last === state.last}
             @click=${() => turnTo({ first, last })}>${text}</button>`)}</div>
       ${tabs(say('staff.reports'), parts, shownPart())}
-      ${!isPeriod() ? html`<p class="alert" role="alert">${say('report.bad-period', { max: daysMax, count: daysMax })}</p>`
+      ${!isPeriod() ? html`<p class="alert" role="alert">
+      ${say('report.bad-period', { max: daysMax, count: daysMax })}</p>`
         : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))}</div>`,
 };
 
