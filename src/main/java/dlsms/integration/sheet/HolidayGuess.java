@@ -100,6 +100,7 @@ public enum HolidayGuess {
         }
         if (has(HolidayWords.IS_REGIONAL, title, about, kinds)
                 || has(HolidayWords.LISTS_REGIONS, about)
+                || source == Source.LISTS_HOLIDAYS && hasSeveralPlaces(event)
                 || namesRegion(HolidayWords.REGION, about)) {
             return REGIONAL;
         }
@@ -134,6 +135,13 @@ public enum HolidayGuess {
                 .map(found -> found.group(1).strip())
                 .anyMatch(remark -> !HolidayWords.PLAIN_REMARK.matcher(remark).matches()
                         && !HolidayWords.COUNTRIES.matcher(remark).matches());
+    }
+
+    private static boolean hasSeveralPlaces(VEvent event) {
+        return Optional.ofNullable(event.getLocation())
+                .map(location -> location.getValue())
+                .filter(places -> places.contains(","))
+                .isPresent();
     }
 
     private static boolean has(Pattern words, String... texts) {

@@ -22,6 +22,7 @@ final class HolidayWords {
     static final Pattern OTHER_HOURS =
             words("\\b(?:(?:extended|reduced|short|shortened|limited|special|holiday|regular|normal|opening) hours"
                     + "|\\w*öffnungszeit\\w*|(?:not|nicht) (?:closed|geschlossen)|no closure|keine schließung"
+                    + "|(?:library|bibliothek) (?:is |remains |stays |ist |bleibt )?(?:open|geöffnet)(?! again)"
                     + "|half[ -]day|halbtag\\w*|early clos\\w+|clos\\w+ early)\\b|半天|提前闭馆|延长开放|不闭馆|不放假");
 
     static final Pattern TIMES_OF_DAY =
@@ -34,7 +35,7 @@ final class HolidayWords {
     static final Pattern FACILITY_CLOSED =
             words("^(?!.*(?:library closed|bibliothek geschlossen|闭馆)).*\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor"
                     + "|desk|lift|elevator|entrance|offices?|road|parking|schools?|registration|applications?|\\w*raum"
-                    + "|\\w*saal|etage|aufzug|eingang|theke|schulen?)\\b");
+                    + "|\\w*saal|etage|aufzug|eingang|theke|schulen?|stacks)\\b");
 
     static final Pattern IS_REGIONAL =
             words("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) holiday|\\b(?:only|nur) in\\b|\\bonly\\W*$"
@@ -86,12 +87,13 @@ final class HolidayWords {
                     + "|元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?)(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
     /** Matches observance descriptions, including Google's localized instructions for hiding observances. */
-    static final Pattern IS_OBSERVANCE =
-            words("^(?:observance|gedenktag|season)\\b|to hide observances|google (?:calendar|kalender|日历)|节气|纪念日");
+    static final Pattern IS_OBSERVANCE = words("^(?:observance|gedenktag|season)\\b|d.observance|to hide observances"
+            + "|google (?:[ck]alend|agenda|日历)|节气|纪念日");
 
     static final Pattern OBSERVANCES =
             words("valentine|(?:mother|father|parent|grandparent|teacher|women|children|april fool)(?:s|'s|’s|s'"
                     + "|s’) day|halloween|^world .* day|^international (?!workers|labou?r).* day|groundhog|earth day"
+                    + "|cinco de mayo|fête des (?:mères|pères)|día de(?: la madre|l padre)|妇女节|青年节|儿童节"
                     + "|tax day|flag day|daylight saving|clocks? (?:go|change)|(?:first|1st) day of (?:spring|summer"
                     + "|autumn|fall|winter)|solstice|equinox|muttertag|^vatertag$|valentinstag|nikolaus|volkstrauertag"
                     + "|totensonntag|advent\\b|zeitumstellung|sommerzeit|winterzeit|(?:frühlings|sommer|herbst"

@@ -254,30 +254,36 @@ public final class SheetReader {
         List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
         var dates = new HalfConvertedDates();
         List<Integer> hidden = new ArrayList<>();
+        List<Integer> tooWide = new ArrayList<>();
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
             datePlaces.forEach(place -> dates.add(row.cell(place), row.number()));
             if (row.isHidden()) {
                 hidden.add(row.number());
             }
+            if (row.cells().size() > top.titles().size()) {
+                tooWide.add(row.number());
+            }
             return true;
         });
         if (failure.isPresent()) {
             return new SheetFile.Unreadable(failure.get().why());
         }
-        String included = hidden.isEmpty()
-                ? ""
-                : ", including the hidden or filtered row" + (hidden.size() == 1 ? " " : "s ")
-                        + SheetFile.listed(hidden);
+        String rowRemarks = aboutRows("including the hidden or filtered", hidden)
+                + aboutRows("with more cells than titles in", tooWide);
         return top.duplicate()
                 .or(dates::refusal)
                 .<SheetFile>map(why -> new SheetFile.Unreadable(why, top.names()))
                 .orElseGet(() -> new SheetFile.Table(
-                        rows.format() + remark + included + top.remarks(),
+                        rows.format() + remark + rowRemarks + top.remarks(),
                         top.columns().values().stream().distinct().toList(),
                         top.names(),
                         top.product(),
                         lines.lines()));
+    }
+
+    private static String aboutRows(String remark, List<Integer> rows) {
+        return rows.isEmpty() ? "" : ", " + remark + (rows.size() == 1 ? " row " : " rows ") + SheetFile.listed(rows);
     }
 
     private List<Integer> placesOf(Column.Content content, TitleRow top) {

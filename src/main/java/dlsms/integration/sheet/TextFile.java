@@ -29,6 +29,21 @@ record TextFile(byte[] file, int start, Charset charset) {
 
     private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
 
+    private static final Charset CYRILLIC = Charset.forName("windows-1251");
+    private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
+
+    /** A Chinese name can look like a Cyrillic word by chance, so a file needs the letters of several words. */
+    private static final int CYRILLIC_LETTERS_MIN = 12;
+
+    private static final Charset CENTRAL_EUROPEAN = Charset.forName("windows-1250");
+
+    /** Matches Polish and Czech letters in places where their bytes make no sense in a Western encoding. */
+    private static final Pattern CENTRAL_EUROPEAN_SIGN =
+            Pattern.compile("\\p{L}[łą]\\p{Ll}|(?<!\\p{L})Ł\\p{Ll}{2}|ř[áí]");
+
+    /** The number of non-ASCII characters for which one such sign is enough. */
+    private static final int CHARS_PER_SIGN = 20;
+
     private static final int ASCII_MAX = 127;
 
     private static final int PIECE_CHARS = 8_192;
@@ -42,8 +57,10 @@ record TextFile(byte[] file, int start, Charset charset) {
         return ofByteOrder(file)
                 .or(() -> strict(file, StandardCharsets.UTF_8))
                 .or(() -> damaged(file))
+                .or(() -> strict(file, CYRILLIC).filter(TextFile::isCyrillic))
                 .or(() -> strict(file, TRADITIONAL).filter(text -> isTraditional(file) && text.isChinese()))
                 .or(() -> strict(file, CHINESE).filter(TextFile::isChinese))
+                .or(() -> strict(file, CENTRAL_EUROPEAN).filter(TextFile::isCentralEuropean))
                 .orElseGet(() -> new TextFile(file, WesternEncodings.of(file)));
     }
 
@@ -120,8 +137,7 @@ record TextFile(byte[] file, int start, Charset charset) {
         var text = new TextFile(file, StandardCharsets.UTF_8);
         long broken = text.sum(
                 piece -> piece.chars().filter(each -> each == CellText.BROKEN).count());
-        long right =
-                text.sum(piece -> piece.chars().filter(each -> each > ASCII_MAX).count()) - broken;
+        long right = text.nonAsciiChars() - broken;
         return right > 2 * broken ? Optional.of(text) : Optional.empty();
     }
 
@@ -144,12 +160,28 @@ record TextFile(byte[] file, int start, Charset charset) {
     }
 
     private boolean isChinese() {
-        long letters = sum(piece -> CHINESE_LETTER.matcher(piece).results().count());
-        long inWords = sum(piece -> CHINESE_WORD
-                .matcher(piece)
+        long letters = charsIn(CHINESE_LETTER);
+        return letters > 0 && 2 * charsIn(CHINESE_WORD) > letters;
+    }
+
+    private boolean isCyrillic() {
+        long inWords = charsIn(CYRILLIC_WORD);
+        return inWords >= CYRILLIC_LETTERS_MIN && 2 * inWords > nonAsciiChars();
+    }
+
+    private boolean isCentralEuropean() {
+        long signs = sum(piece -> CENTRAL_EUROPEAN_SIGN.matcher(piece).results().count());
+        return signs * CHARS_PER_SIGN > nonAsciiChars();
+    }
+
+    private long nonAsciiChars() {
+        return sum(piece -> piece.chars().filter(each -> each > ASCII_MAX).count());
+    }
+
+    private long charsIn(Pattern words) {
+        return sum(piece -> words.matcher(piece)
                 .results()
                 .mapToLong(word -> word.end() - word.start())
                 .sum());
-        return letters > 0 && 2 * inWords > letters;
     }
 }

@@ -70,6 +70,22 @@ class PeopleTableTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"NULL", "\\N", "N/A", "nan", "--"})
+    void placeholderIsNeitherGroupNorCard(String cell) {
+        assertThat(only(read("student_id,name,group,card\nS1,Ada," + cell + "," + cell)))
+                .isEqualTo("S1|Ada|-|-|-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"02-janv", "03-abr"})
+    void idThatBecameADateInAnotherLanguageIsRefused(String id) {
+        assertThat(read("student_id,name\n" + id + ",Ada").problems())
+                .singleElement()
+                .asString()
+                .contains("is a date");
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '#',
             value = {

@@ -52,6 +52,13 @@ class HolidayFileTest {
     }
 
     @Test
+    void holidayWithAListOfPlacesIsRegional() {
+        String event = event("DTSTART;VALUE=DATE:20270815", "SUMMARY:Assumption", "LOCATION:Bavaria\\, Saarland");
+        String file = calendar(event).replace("BEGIN:VEVENT", "X-WR-CALNAME:Germany Holidays\r\nBEGIN:VEVENT");
+        assertThat(found(file).days()).extracting(HolidayFile.Day::guess).containsExactly(HolidayGuess.REGIONAL);
+    }
+
+    @Test
     void allDayEventsAreHolidaysExcludingTheirEndDate() {
         HolidayFile.Found found = found(calendar(
                 event("DTSTART;VALUE=DATE:20261224", "DTEND;VALUE=DATE:20261227", "SUMMARY:Weihnachten\\, frei"),
@@ -175,6 +182,11 @@ class HolidayFileTest {
                 "REGIONAL | All Saints Day | DESCRIPTION:Bavaria\\, North Rhine-Westphalia. A Christian feast",
                 "HOLIDAY | Good Friday | DESCRIPTION:Friday before Easter Sunday. A Christian feast",
                 "TERM | Spring break | DURATION:P7D",
+                "OTHER_HOURS | Library open - university closed | TRANSP:TRANSPARENT",
+                "UNCLEAR | Closed stacks tour | TRANSP:TRANSPARENT",
+                "OBSERVANCE | Cinco de Mayo | CATEGORIES:Holidays",
+                "OBSERVANCE | 妇女节 | CATEGORIES:Holidays",
+                "OBSERVANCE | Mardi gras | DESCRIPTION:Journée d'observance",
                 "UNCLEAR | Book sale | TRANSP:TRANSPARENT",
                 "UNCLEAR | Christmas party | TRANSP:TRANSPARENT",
                 "UNCLEAR | Café closed | TRANSP:TRANSPARENT",

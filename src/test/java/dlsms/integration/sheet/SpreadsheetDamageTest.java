@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -42,6 +43,29 @@ class SpreadsheetDamageTest {
             }
         }
         return sheet;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "windows-1251, Иванов Пётр Смирнова Анна",
+        "windows-1251, Шевченко Олексій",
+        "windows-1250, Łukasz Wójcik Małgorzata Dąbrowska",
+        "windows-1250, Jiří Dvořák",
+        "windows-1252, Søren Bjørnstad £5 m³",
+        "IBM850, Raúl Núñez Müller",
+        "GB18030, 李怡"
+    })
+    void namesAreReadInTheEncodingOfTheirLanguage(String encoding, String names) {
+        byte[] file = ("id;size\n" + names + ";1\n").getBytes(Charset.forName(encoding));
+        var table = (SheetFile.Table) READER.read(file, Optional.empty());
+        assertThat(table.lines().getFirst().cell(ID)).isEqualTo(names);
+    }
+
+    @Test
+    void rowThatAnUnquotedSeparatorHasShiftedIsNamed() {
+        byte[] file = "id,size\nSmith, John,4\nRoy,5,,\n".getBytes(StandardCharsets.UTF_8);
+        assertThat(((SheetFile.Table) READER.read(file, Optional.empty())).format())
+                .endsWith("with more cells than titles in row 2");
     }
 
     @Test
