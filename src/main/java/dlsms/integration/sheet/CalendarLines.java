@@ -29,6 +29,7 @@ final class CalendarLines {
             "STATUS",
             "SUMMARY",
             "DESCRIPTION",
+            "LOCATION",
             "CATEGORIES",
             "DTSTART",
             "DTEND",
