@@ -197,7 +197,7 @@ public final class HolidayFile {
             whole.ifPresent(each -> days(event, each)
                     .forEach(day -> days.merge(
                             day.date(),
-                            new Candidate(day, day.guess().precedence(each.count())),
+                            new Candidate(day, day.guess().precedence(day.reason(), each.count())),
                             Candidate::likelier)));
         }
         return new Found(days.values().stream().map(Candidate::day).toList(), leftOut);

@@ -58,12 +58,19 @@ public enum HolidayGuess {
     }
 
     /**
-     * Ranks the events of a day: one that says that the library is open on this very day, then a holiday, then others.
+     * Ranks the events of a day. What a title says about the library counts more than a holiday or a working day, and
+     * a statement about this very day counts more than one about a period.
      *
      * @param days the length of the event in days
      */
-    int precedence(long days) {
-        return this == WORKDAY || this == OTHER_HOURS && days == 1 ? 2 : closes() ? 1 : 0;
+    int precedence(String title, long days) {
+        if (closes() && has(HolidayWords.IS_CLOSED, title)) {
+            return days == 1 ? 5 : 3;
+        }
+        if (this == OTHER_HOURS && days == 1) {
+            return 4;
+        }
+        return this == WORKDAY ? 2 : closes() ? 1 : 0;
     }
 
     /**
@@ -71,7 +78,8 @@ public enum HolidayGuess {
      *
      * @param days the length of the event in days
      */
-    static HolidayGuess of(VEvent event, String title, long days, Source source) {
+    static HolidayGuess of(VEvent event, String fullTitle, long days, Source source) {
+        String title = withoutLaterHours(fullTitle);
         String mark = mark(event).orElse("");
         String about = cut(Optional.ofNullable(event.getDescription())
                         .map(description -> description.getValue())
@@ -88,7 +96,7 @@ public enum HolidayGuess {
         }
         // A closure of several days may name the times at which it begins and ends.
         if (has(HolidayWords.OTHER_HOURS, title) || days == 1 && has(HolidayWords.TIMES_OF_DAY, title)) {
-            return days >= LONG_DAYS ? LONG : OTHER_HOURS;
+            return days >= LONG_DAYS ? LONG : ofHours(title);
         }
         if (mark.equals("WORK-HOLIDAY") || has(HolidayWords.IS_CLOSED, title)) {
             return has(HolidayWords.FACILITY_CLOSED, title) ? UNCLEAR : HOLIDAY;
@@ -109,6 +117,26 @@ public enum HolidayGuess {
         return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
     }
 
+    /** Reduces the title of a closure to the closure, so that the hours after it aren't taken for those of its day. */
+    private static String withoutLaterHours(String title) {
+        String closure = HolidayWords.REOPENING
+                .matcher(title)
+                .replaceFirst(later ->
+                        has(HolidayWords.TIMES_OF_DAY, later.group()) && !has(HolidayWords.NAMES_DAY, later.group())
+                                ? "$0"
+                                : "");
+        return has(HolidayWords.IS_CLOSED, closure)
+                ? HolidayWords.HOURS_HEADING.matcher(closure).replaceFirst("")
+                : title;
+    }
+
+    /** Tells the library's hours from an event that only has a time or the word "open" in its title. */
+    private static HolidayGuess ofHours(String title) {
+        boolean statesHours = Stream.of(HolidayWords.OTHER_HOURS, HolidayWords.IS_CLOSED, HolidayWords.STATES_OPENING)
+                .anyMatch(words -> has(words, title));
+        return statesHours && !has(HolidayWords.FACILITY_CLOSED, title) ? OTHER_HOURS : UNCLEAR;
+    }
+
     /** @param isListed whether the event is in a calendar or category of holidays */
     private static HolidayGuess ofTitle(String title, long days, boolean isListed) {
         if (has(HolidayWords.OBSERVANCES, title)) {
@@ -121,7 +149,7 @@ public enum HolidayGuess {
             return TERM;
         }
         if (has(HolidayWords.IS_OPEN, title)) {
-            return OTHER_HOURS;
+            return ofHours(title);
         }
         String name = HolidayWords.REMARK.matcher(title).replaceAll("");
         return isListed || title.isEmpty() || has(HolidayWords.HOLIDAYS, name) ? HOLIDAY : UNCLEAR;

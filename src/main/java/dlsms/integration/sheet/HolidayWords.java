@@ -30,6 +30,24 @@ final class HolidayWords {
     static final Pattern IS_OPEN =
             words("\\b(?:open|opens|reopens|offen|offenen|geöffnet|ouverte?|abiert[oa])\\b|(?<!不)(?:开放|开馆)");
 
+    /** Matches "open" as a statement about hours, unlike in "Open day". */
+    static final Pattern STATES_OPENING =
+            words("\\b(?:re)?opens?(?:\\W*+(?:$|\\d)| (?:from|until|at|as|all|on|today|late|only)\\b)"
+                    + "|\\blibrary (?:is )?(?:re)?open|\\b(?:offen|geöffnet|ouverte?|abiert[oa])\\b|开放(?!日)|开馆");
+
+    /** Matches the end of a title, from the clause that says when the library opens again. */
+    static final Pattern REOPENING = words("(?:(?<=[,;(–.:-])[^,;(–.:-]*)?"
+            + "\\b(?:(?:re-?)?open(?:s|ing)?|resum\\w+|again|back|wieder|geöffnet)\\b.*");
+
+    static final Pattern NAMES_DAY =
+            words("\\b(?:(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?|tomorrow|next|morgen|mittwoch"
+                    + "|(?:mon|diens|donners|frei|sams|sonn)tag|\\d+(?:st|nd|rd|th)|\\d+[./]\\d+[./]"
+                    + "|(?:jan|feb|mar|mär|apr|ma[iy]|ju[ln]|aug|sep|o[ck]t|nov|de[cz])\\w*)(?!\\p{L})");
+
+    /** Matches the heading in a title such as "Holiday hours: closed". */
+    static final Pattern HOURS_HEADING = words("^.*(?:hours|öffnungszeiten)\\s*+[:(–-]\\s*+"
+            + "(?=(?:library |bibliothek )?(?:closed|geschlossen)(?: all day)?\\W*$)");
+
     /** Matches titles that name something that can be closed while the library is open, and don't name the library. */
     static final Pattern FACILITY_CLOSED =
             words("^(?!.*(?:library closed|bibliothek geschlossen|闭馆)).*\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor"
@@ -77,17 +95,21 @@ final class HolidayWords {
 
     /** Matches the titles of common public holidays. */
     static final Pattern HOLIDAYS =
-            words("(?:\\b(?:day|holidays?|new year|christmas|good friday|(?:easter|whit) (?:sun|mon)day|easter"
-                    + "|pentecost|thanksgiving|juneteenth|birthday|(?:spring|dragon boat|mid-autumn) festival"
+            words("(?:\\b(?:^holiday|(?:bank|public|national|federal) holiday|good friday|(?:easter|whit) (?:sun|mon)day"
+                    + "|(?:new year(?:['’]?s)?|christmas|easter|thanksgiving|ascension|juneteenth)(?: day)?|pentecost"
+                    + "|(?:may|labou?r|boxing|independence|national|republic|constitution|liberation|unity|memorial"
+                    + "|columbus|victoria|canada|australia|anzac|waitangi|bastille|marine|king,?(?: jr\\.?)?|mlk"
+                    + "|(?:veteran|president|worker|founder|people|saint|stephen)['’]?s['’]?) day"
+                    + "|(?:king|queen|emperor|washington)['’]s birthday|(?:spring|dragon boat|mid-autumn) festival"
                     + "|neujahr(?:stag)?|karfreitag|(?:oster|pfingst)(?:sonn|mon)tag|ostern|pfingsten"
                     + "|(?<!mariä )himmelfahrt|tag der (?:arbeit|deutschen einheit)|(?:1\\.|erster) mai"
-                    + "|weihnacht(?:en|stag)|\\w*feiertag|stephanstag|jour de l.an|pâques|pentecôte|ascension"
+                    + "|weihnacht(?:en|stag)|\\w*feiertag|stephanstag|jour de l.an|pâques|pentecôte"
                     + "|assomption|toussaint|noël|fête (?:du travail|nationale)|año nuevo|viernes santo|navidad)"
                     + "|元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?)(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
-    /** Matches observance descriptions, including Google's localized instructions for hiding observances. */
+    /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
     static final Pattern IS_OBSERVANCE =
-            words("^(?:observance|gedenktag|season)\\b|to hide observances|google (?:calendar|kalender|日历)|节气|纪念日");
+            words("^(?:observance|gedenktag|season)\\b|to hide observances|google(?!\\.\\w)|节气|纪念日");
 
     static final Pattern OBSERVANCES =
             words("valentine|(?:mother|father|parent|grandparent|teacher|women|children|april fool)(?:s|'s|’s|s'"
@@ -102,7 +124,8 @@ final class HolidayWords {
     static final Pattern TERMS =
             words("\\b(?:begins?|\\w*beginn|starts?|ends|deadline|\\w*frist|registration|rückmelde\\w*|rückmeldung"
                     + "|exams?|prüfungen|klausur\\w*|vorlesungs\\w+|lectures?|classes|semester\\w*|orientation"
-                    + "|commencement|graduation|break|recess|vacation|\\w*ferien|school holidays?|(?:study|reading"
+                    + "|commencement|graduation|break|recess|vacation|\\w*ferien|school holidays?"
+                    + "|(?:easter|christmas|spring|summer|autumn|winter) holidays|(?:study|reading"
                     + "|careers?|visit|sports|training|info\\w*|move-in|welcome|last|first) day)\\b|注册|报到|开学|考试|选课");
 
     private HolidayWords() {}

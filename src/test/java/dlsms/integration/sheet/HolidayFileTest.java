@@ -179,6 +179,23 @@ class HolidayFileTest {
                 "UNCLEAR | Christmas party | TRANSP:TRANSPARENT",
                 "UNCLEAR | Café closed | TRANSP:TRANSPARENT",
                 "HOLIDAY | No classes: library closed | TRANSP:TRANSPARENT",
+                "TERM | Easter holidays | DURATION:P16D",
+                "UNCLEAR | Research Day | TRANSP:TRANSPARENT",
+                "UNCLEAR | Pancake Day | TRANSP:TRANSPARENT",
+                "UNCLEAR | Ann's birthday | TRANSP:TRANSPARENT",
+                "UNCLEAR | Ann on holiday | TRANSP:TRANSPARENT",
+                "HOLIDAY | Summer bank holiday | TRANSP:TRANSPARENT",
+                "HOLIDAY | Martin Luther King Jr. Day | TRANSP:TRANSPARENT",
+                "HOLIDAY | Christmas Day | TRANSP:TRANSPARENT",
+                "OBSERVANCE | Fête des Mères | DESCRIPTION:Journée d'observance\\nVoir Paramètres Google Agenda",
+                "OBSERVANCE | 節分 | DESCRIPTION:祭日\\n非表示にするにはGoogle カレンダーの設定",
+                "HOLIDAY | Good Friday | DESCRIPTION:See https://sites.google.com/library",
+                "HOLIDAY | Library closed\\, reopens 9am Tuesday | TRANSP:TRANSPARENT",
+                "HOLIDAY | Closed (regular hours resume Monday) | TRANSP:TRANSPARENT",
+                "HOLIDAY | Holiday hours: closed | TRANSP:TRANSPARENT",
+                "HOLIDAY | Geschlossen\\, ab Dienstag 9 Uhr wieder geöffnet | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Closed\\, reopens at 2pm | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Holiday hours: closed from 2pm | TRANSP:TRANSPARENT",
                 "LONG | Sommerferien | DURATION:P44D"
             })
     void holidayKindIsGuessedFromTheEvent(HolidayGuess guess, String title, String line) {
@@ -222,6 +239,17 @@ class HolidayFileTest {
         assertThat(closed(holiday, event(start, "SUMMARY:Library open 10-14"))).isEmpty();
         assertThat(closed(event(start, "DURATION:P7D", "SUMMARY:Reduced hours"), holiday))
                 .containsExactly("2027-01-01");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Open mic night", "Yoga 10am", "Café open 10-14", "Volunteer work day"})
+    void unrelatedEventDoesNotReplaceAClosure(String title) {
+        String start = "DTSTART;VALUE=DATE:20270111";
+        String other = event(start, "SUMMARY:" + title);
+
+        assertThat(closed(other, event(start, "SUMMARY:Library closed"))).hasSize(1);
+        assertThat(closed(event(start, "DURATION:P3D", "SUMMARY:Library closed"), other))
+                .hasSize(3);
     }
 
     @Test
