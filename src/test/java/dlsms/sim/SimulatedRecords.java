@@ -10,7 +10,9 @@ import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.SeatRecords;
 import dlsms.core.storage.StateChange;
 import dlsms.core.storage.StoredHistory;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The simulated {@link SeatRecords}. Writes are not synced, so a crash may lose the newest ones. */
@@ -67,6 +69,11 @@ final class SimulatedRecords implements SeatRecords {
     @Override
     public Optional<Picture.Content> picture(String hash) {
         return disk.records().picture(hash);
+    }
+
+    @Override
+    public Map<Long, Instant> calendarChanges() {
+        return disk.records().calendarChanges();
     }
 
     @Override

@@ -18,6 +18,7 @@ import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.SeatRecords;
 import dlsms.core.storage.StateChange;
 import dlsms.engine.raft.LogPosition;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,10 +132,15 @@ final class PendingWrite {
     }
 
     /** Returns the batch to write to disk. */
-    StateChange change(AppliedState applied, List<RememberedRequest> requests, long requestsKeptFrom) {
+    StateChange change(
+            AppliedState applied,
+            Map<Long, Optional<Instant>> calendarChanges,
+            List<RememberedRequest> requests,
+            long requestsKeptFrom) {
         List<Reservation> toHistory = new ArrayList<>(forgotten);
         rewritten.stream().filter(id -> !deleted.contains(id)).map(past::get).forEach(toHistory::add);
-        return new StateChange(applied, events, toHistory, messages, totals, pictures, requests, requestsKeptFrom);
+        return new StateChange(
+                applied, events, toHistory, messages, totals, pictures, calendarChanges, requests, requestsKeptFrom);
     }
 
     List<StateChange.EntryEvents> events() {

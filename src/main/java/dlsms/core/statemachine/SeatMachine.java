@@ -114,7 +114,7 @@ public final class SeatMachine implements StateMachine {
         changes = new PendingWrite(applied.eventsHash());
         dropDue = new DropDue();
         versions = new BranchVersions(applied.position().index());
-        calendars = new CalendarChanges(Micros.toInstant(applied.stampMicros()));
+        calendars = new CalendarChanges(records.calendarChanges(), state, this::now);
         picturesVersion += 1;
         marks.forget();
         history.changes();
@@ -241,11 +241,10 @@ public final class SeatMachine implements StateMachine {
         state.apply(event);
         event.changed().ifPresent(accounts::happens);
         event.changed().ifPresent(roles::happens);
-        event.changed().ifPresent(change -> calendars.happens(change, stamp));
+        calendars.happened(event, stamp);
         UpgradeHold.of(index, event).ifPresent(state::restore);
         if (event instanceof SeatEvent.TimeSetBack(Instant before, Instant now)) {
             setBack = new LatestTimeReset(index, Micros.of(now));
-            calendars = new CalendarChanges(now);
             requestIds.timeSetBack(setBack);
         } else if (event instanceof NamesEvent) {
             history.changes();
@@ -256,7 +255,7 @@ public final class SeatMachine implements StateMachine {
 
     private void write() {
         long keptFrom = requestIds.keptFrom(applied.position().index() + 1);
-        StateChange change = changes.change(applied, requestIds.unwritten(), keptFrom);
+        StateChange change = changes.change(applied, calendars.takeUnwritten(), requestIds.unwritten(), keptFrom);
         records.write(change);
         if (!change.pictures().isEmpty()) {
             picturesVersion += 1;

@@ -71,6 +71,9 @@ final class MetaKey {
     /** The prefix of announcements, which record who has been notified of a staff action. */
     static final byte[] ANNOUNCEMENTS = text("announcement/");
 
+    /** The prefix of the times at which calendar entries changed. */
+    static final byte[] CALENDAR_CHANGES = text("calendar-change/");
+
     /** The prefix of the pictures' content. It sorts last, so that compacting the other records doesn't copy it. */
     static final byte[] PICTURES = text("~picture/");
 
@@ -92,6 +95,7 @@ final class MetaKey {
             OWN_TEXTS,
             MESSAGES,
             ANNOUNCEMENTS,
+            CALENDAR_CHANGES,
             PICTURES);
 
     private MetaKey() {}
@@ -119,6 +123,10 @@ final class MetaKey {
     /** Returns the key of the membership that the entry at {@code index} sets; index 0 is the founders. */
     static byte[] members(long index) {
         return numbered(MEMBERS, index);
+    }
+
+    static byte[] calendarChange(long key) {
+        return numbered(CALENDAR_CHANGES, key);
     }
 
     static byte[] picture(String hash) {

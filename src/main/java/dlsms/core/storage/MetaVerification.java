@@ -61,6 +61,9 @@ final class MetaVerification {
         } else if (MetaKey.startsWith(MetaKey.TERMS, key)) {
             MetaKey.number(MetaKey.TERMS, key);
             MetaRecords.number(key, record);
+        } else if (MetaKey.startsWith(MetaKey.CALENDAR_CHANGES, key)) {
+            MetaKey.number(MetaKey.CALENDAR_CHANGES, key);
+            MetaRecords.number(key, record);
         } else if (MetaKey.startsWith(MetaKey.MEMBERS, key)) {
             MetaKey.number(MetaKey.MEMBERS, key);
             LogOutlineRecords.decode(key, record);

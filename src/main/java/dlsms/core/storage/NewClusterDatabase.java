@@ -1,6 +1,8 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.Micros;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;
@@ -9,6 +11,10 @@ import dlsms.wire.command.ClusterRecord;
 import dlsms.wire.command.EventsRecord;
 import dlsms.wire.command.OutboxRecord;
 import dlsms.wire.command.RequestRecord;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates a new cluster's database from an old cluster's state. The old cluster's later changes are lost, but clients
@@ -80,13 +86,19 @@ final class NewClusterDatabase {
      * @throws CorruptDataException if the state ends at a different entry
      */
     LogBase finish(LogBase expected, ClusterRecord cluster) {
-        LogPosition applied = AppliedRecords.read(staged).position();
+        AppliedState state = AppliedRecords.read(staged);
+        LogPosition applied = state.position();
         if (!applied.equals(expected.position())
                 || staged.get(ColumnFamily.META, MetaKey.STAGING_PART).isPresent()) {
             throw new CorruptDataException("the state ends at " + applied + ", expected " + expected.position());
         }
         Batch batch = staged.batch();
         batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
+        if (state.level().has(Behaviour.CALENDAR_CHANGE_TIMES)) {
+            // Calendar apps may have seen lost changes, and accept only entries that are newer than those.
+            Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));
+            CalendarChangeRecords.put(batch, StateChange.ALL_CALENDAR_ENTRIES, Optional.of(now));
+        }
         staged.get(ColumnFamily.META, MetaKey.APPLIED)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
                 .ifPresent(record ->

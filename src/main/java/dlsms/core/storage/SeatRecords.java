@@ -5,7 +5,9 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -51,6 +53,11 @@ public interface SeatRecords {
     /** Returns the content of a picture. By default, the records have none. Thread-safe. */
     default Optional<Picture.Content> picture(String hash) {
         return Optional.empty();
+    }
+
+    /** Returns all times of {@link StateChange#calendarChanges}. By default, the records have none. */
+    default Map<Long, Instant> calendarChanges() {
+        return Map.of();
     }
 
     /** Returns the reader for totals and ranges of the history. Thread-safe. */

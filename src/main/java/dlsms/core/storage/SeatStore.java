@@ -28,6 +28,7 @@ import dlsms.wire.command.ReservationRecord;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -122,6 +123,7 @@ public final class SeatStore implements SeatRecords, StoredHistory {
                 .forEach((hash, content) -> content.ifPresentOrElse(
                         stored -> batch.put(ColumnFamily.META, MetaKey.picture(hash), PictureCodec.encode(stored)),
                         () -> batch.delete(ColumnFamily.META, MetaKey.picture(hash))));
+        change.calendarChanges().forEach((key, time) -> CalendarChangeRecords.put(batch, key, time));
         batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(change.applied()));
         if (!change.totals().isEmpty()) {
             totals.add(batch, change.totals());
@@ -215,6 +217,11 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         return database.watched(() -> database.get(ColumnFamily.META, key)
                 .map(record -> Frame.unwrap(ColumnFamily.META, key, record, PictureContent.parser()))
                 .map(PictureCodec::decode));
+    }
+
+    @Override
+    public Map<Long, Instant> calendarChanges() {
+        return CalendarChangeRecords.load(database);
     }
 
     @Override

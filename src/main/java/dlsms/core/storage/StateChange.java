@@ -6,6 +6,7 @@ import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.wire.command.EventsRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param pictures the content of pictures by hash; empty to delete it
+ * @param calendarChanges when calendar entries changed, by the key of what they show; empty to delete a time
  * @param requests applied requests
  * @param requestsKeptFrom index of the oldest request that is still remembered; older ones may be deleted
  */
@@ -29,10 +31,14 @@ public record StateChange(
         List<SeatEvent.MessagesChanged> messages,
         List<DayTotals> totals,
         Map<String, Optional<Picture.Content>> pictures,
+        Map<Long, Optional<Instant>> calendarChanges,
         List<RememberedRequest> requests,
         long requestsKeptFrom) {
 
-    /** Creates a change without pictures. */
+    /** The key in {@link #calendarChanges} for a change that may affect any entry, such as a renamed place. */
+    public static final long ALL_CALENDAR_ENTRIES = 0;
+
+    /** Creates a change without pictures and calendar changes. */
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
@@ -41,7 +47,7 @@ public record StateChange(
             List<DayTotals> totals,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, forgotten, messages, totals, Map.of(), requests, requestsKeptFrom);
+        this(applied, events, forgotten, messages, totals, Map.of(), Map.of(), requests, requestsKeptFrom);
     }
 
     /** Creates a change without messages, totals and pictures. */
@@ -51,7 +57,7 @@ public record StateChange(
             List<Reservation> forgotten,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, forgotten, List.of(), List.of(), Map.of(), requests, requestsKeptFrom);
+        this(applied, events, forgotten, List.of(), List.of(), requests, requestsKeptFrom);
     }
 
     /**

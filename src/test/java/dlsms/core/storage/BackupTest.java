@@ -9,6 +9,7 @@ import dlsms.core.seat.MessageProgress;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.NoticeId;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.HardState;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -186,8 +188,7 @@ class BackupTest {
                 Optional.empty(),
                 List.of(Announcement.of(0, new Announcement.Part(7, NOON, "", List.of()))));
         AppliedState applied = source.records.load(new SeatState(Policy.DEFAULT));
-        source.records.write(
-                new StateChange(applied, List.of(), List.of(), List.of(queued), List.of(), Map.of(), List.of(), 1));
+        source.records.write(new StateChange(applied, List.of(), List.of(), List.of(queued), List.of(), List.of(), 1));
         Restore.into(target(false), file(backup()));
         try (var node = new FilledDatabase(restored, "r1")) {
             var state = new SeatState(Policy.DEFAULT);
@@ -195,6 +196,35 @@ class BackupTest {
             assertThat(state.messages().all()).isEmpty();
             assertThat(state.messages().announcements()).isEmpty();
             assertThat(state.messages().progress()).isEmpty();
+        }
+    }
+
+    /** Calendar apps may have seen later versions of the entries. */
+    @Test
+    void allCalendarEntriesCountAsChangedByARestore() {
+        AppliedState before = source.records.load(new SeatState(Policy.DEFAULT));
+        var applied = new AppliedState(
+                before.position(),
+                before.stampMicros(),
+                before.eventsHash(),
+                before.lastIds(),
+                before.retention(),
+                Level.NEWEST,
+                before.upgradeHold(),
+                before.setBack(),
+                before.outageEnd(),
+                0);
+        Map<Long, Optional<Instant>> times = Map.of(7L, Optional.of(NOON));
+        source.records.write(
+                new StateChange(applied, List.of(), List.of(), List.of(), List.of(), Map.of(), times, List.of(), 1));
+        Instant start = Instant.now().truncatedTo(ChronoUnit.MICROS);
+
+        Restore.into(target(false), file(backup()));
+
+        try (var node = new FilledDatabase(restored, "r1")) {
+            assertThat(node.records.calendarChanges()).containsEntry(7L, NOON);
+            assertThat(node.records.calendarChanges().get(StateChange.ALL_CALENDAR_ENTRIES))
+                    .isAfterOrEqualTo(start);
         }
     }
 

@@ -26,6 +26,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,6 +44,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
     private final SortedMap<Integer, SortedMap<Integer, StateRecord>> byKind = new TreeMap<>();
     private final SortedMap<Long, RememberedRequest> requests = new TreeMap<>();
     private final SortedMap<String, Picture.Content> pictures = new TreeMap<>();
+    private final SortedMap<Long, Instant> calendarChanges = new TreeMap<>();
     private final MessageQueue messages = new MessageQueue();
     private final DayTotals.Sums totals = new DayTotals.Sums();
     private AppliedState applied = AppliedState.NONE;
@@ -91,6 +93,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
         change.totals().forEach(totals::add);
         change.forgotten().forEach(this::end);
         change.pictures().forEach((hash, content) -> pictures.compute(hash, (key, old) -> content.orElse(null)));
+        change.calendarChanges().forEach((key, time) -> calendarChanges.compute(key, (same, old) -> time.orElse(null)));
         change.requests().forEach(each -> requests.put(each.position().index(), each));
         requests.headMap(change.requestsKeptFrom()).clear();
         applied = change.applied();
@@ -99,6 +102,11 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
     @Override
     public Optional<Picture.Content> picture(String hash) {
         return Optional.ofNullable(pictures.get(hash));
+    }
+
+    @Override
+    public Map<Long, Instant> calendarChanges() {
+        return new TreeMap<>(calendarChanges);
     }
 
     private void put(SeatEvent event) {

@@ -37,7 +37,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -141,12 +140,8 @@ interface SeatRecordsContract {
         var added = new SeatEvent.MessagesChanged(
                 Optional.of(progress), List.of(first, message("6-1-mail"), message("7-1-phone")), List.of());
         var sent = new SeatEvent.MessagesChanged(Optional.empty(), List.of(), List.of("6-1-mail"));
-        records()
-                .write(new StateChange(
-                        applied(1), List.of(), List.of(), List.of(added), List.of(), Map.of(), List.of(), 2));
-        records()
-                .write(new StateChange(
-                        applied(2), List.of(), List.of(), List.of(sent), List.of(), Map.of(), List.of(), 3));
+        records().write(new StateChange(applied(1), List.of(), List.of(), List.of(added), List.of(), List.of(), 2));
+        records().write(new StateChange(applied(2), List.of(), List.of(), List.of(sent), List.of(), List.of(), 3));
         var state = new SeatState(Policy.DEFAULT);
         reopened().load(state);
         assertThat(state.messages().all()).containsExactly(first, message("7-1-phone"));
@@ -160,9 +155,7 @@ interface SeatRecordsContract {
                 .mapToObj(number -> Announcement.of(number, part))
                 .toList();
         var event = new SeatEvent.MessagesChanged(Optional.empty(), List.of(), List.of(), Optional.empty(), all);
-        records()
-                .write(new StateChange(
-                        applied(1), List.of(), List.of(), List.of(event), List.of(), Map.of(), List.of(), 2));
+        records().write(new StateChange(applied(1), List.of(), List.of(), List.of(event), List.of(), List.of(), 2));
         var state = new SeatState(Policy.DEFAULT);
         reopened().load(state);
         assertThat(state.messages().announcements())

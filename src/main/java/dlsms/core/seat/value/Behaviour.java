@@ -253,7 +253,9 @@ public enum Behaviour {
     /** The library has a default language, and an account records the language in which its user sees the pages. */
     FALLBACK_LANGUAGES(Level.FOUR),
     /** The terms of use can have translations, and an acceptance records which one the user read. */
-    TRANSLATED_TERMS(Level.FOUR);
+    TRANSLATED_TERMS(Level.FOUR),
+    /** The state stores when the content of calendar entries last changed. */
+    CALENDAR_CHANGE_TIMES(Level.FOUR);
 
     private final Level level;
 
