@@ -31,8 +31,16 @@ public record AuditEntry(
         int otherSeat) {
 
     /** The account fields that erasure removes from the audit log, with or without PostgreSQL. */
-    static final List<String> PERSONAL =
-            List.of("student_id", "name", "user_group", "card", "email", "language", "messages");
+    static final List<String> PERSONAL = List.of(
+            "student_id",
+            "name",
+            "user_group",
+            "card",
+            "email",
+            "language",
+            "messages",
+            "page_language",
+            "terms_language");
 
     /** Returns the changed record's number. */
     public Optional<Integer> record() {

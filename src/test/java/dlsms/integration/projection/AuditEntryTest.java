@@ -12,7 +12,7 @@ class AuditEntryTest {
     void erasureRemovesAllPersonalFieldsFromARow() {
         var account = Optional.of("""
                 {"id":7,"student_id":"S7","name":"Ada","staff":false,"card":"C7","email":"ada@example.org",
-                 "language":"de","messages":"none"}""");
+                 "language":"de","messages":"none","page_language":"de","terms_language":"de"}""");
         var place = new AuditQuery.LogPosition(1, 0);
         var row = new AuditEntry(place, Instant.EPOCH, 7, "S7", "UserChanged", account, account, "", 0);
 
