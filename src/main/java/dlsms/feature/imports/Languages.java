@@ -1,6 +1,7 @@
 package dlsms.feature.imports;
 
 import dlsms.core.seat.value.TypedText;
+import dlsms.integration.language.LanguageTags;
 import dlsms.integration.language.Translations;
 import java.util.HashMap;
 import java.util.Locale;
@@ -24,9 +25,14 @@ final class Languages {
 
     private Languages() {}
 
-    /** Returns a language's code, such as "de" for "German", "deu" or "de_AT". Unknown names are returned unchanged. */
+    /** Returns a language's tag, such as "de" for "German" or "zh-TW" for "zh_TW". Unknown names stay unchanged. */
     static String code(String text) {
         String known = CODES.get(TypedText.key(text));
-        return known != null ? known : text.replaceFirst("^([A-Za-z]{2})_.*", "$1");
+        if (known != null) {
+            return known;
+        }
+        // POSIX and Java locales can have a suffix, as in de_DE.UTF-8 or zh_TW_#Hant. English needs no region.
+        return LanguageTags.standard(text.replaceFirst("(?:[.@]|_#|(?<=^en)_).*", ""))
+                .orElseGet(() -> text.replaceFirst("^([A-Za-z]{2})_.*", "$1"));
     }
 }

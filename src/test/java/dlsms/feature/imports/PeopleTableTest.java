@@ -227,6 +227,7 @@ class PeopleTableTest {
     @CsvSource(
             delimiter = '#',
             value = {
+                "Email,Preferred language;ann@uni.example,zh_TW.UTF-8 # ann@uni.example|zh-TW",
                 "Email,Preferred language;ann@uni.example,German # ann@uni.example|de",
                 "E-Mail-Adresse,Sprache;Ann Lee <ann@uni.example>,Deutsch # ann@uni.example|de",
                 "E-Mail-Adresse,Sprache;ann@uni.example,Cymraeg # ann@uni.example|cy",
