@@ -23,7 +23,6 @@ final class PageTexts {
             String language,
             String direction,
             String formats,
-            String defaultLanguage,
             Map<String, String> languages,
             List<String> englishPlurals,
             Map<String, String> texts) {}
@@ -73,7 +72,6 @@ final class PageTexts {
                 language.tag(),
                 language.direction(),
                 language.formats().toLanguageTag(),
-                current.choose().tag(),
                 current.names(),
                 language.englishPlurals(name),
                 language.section(name));

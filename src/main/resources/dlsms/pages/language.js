@@ -6,7 +6,6 @@
  * @property {string} language the language's tag, such as `de` or `pt-BR`
  * @property {string} direction `ltr` or `rtl`
  * @property {string} formats the locale for dates and numbers if the language is not used in the browser's region
- * @property {string} defaultLanguage the library's language for readers whose own is unknown
  * @property {Record<string, string>} languages the native names of all languages, by tag
  * @property {string[]} englishPlurals the keys of untranslated texts, which need the English plural rules
  * @property {Record<string, string>} texts

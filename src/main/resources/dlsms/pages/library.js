@@ -2,7 +2,7 @@
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
-import { defaultLanguage, language, languages, say, speak } from './words.js';
+import { language, languages, say, speak } from './words.js';
 
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */
 
@@ -58,13 +58,18 @@ export const languageButtons = () => html`
 let reported = 0;
 
 /**
- * Tells the server the page's language, if the user has chosen none for messages and would get them in another.
+ * Tells the server the page's language, if it is new and the user has chosen none for messages. The request follows
+ * the next frame. It bypasses `ask`, which would attribute it to the user's last tap and might open a dialog.
  * @param {{id?: number, language?: string, page_language?: string}} [user]
  */
 export function rememberLanguage(user) {
-  if (user?.id && user.id !== reported && !user.language && language !== (user.page_language ?? defaultLanguage)) {
+  if (user?.id && user.id !== reported && !user.language && language !== user.page_language) {
     reported = user.id;
-    ask('/v1/users/me/messageSettings', { verb: 'PATCH', body: { page_language: language } }).catch(() => {});
+    requestAnimationFrame(() => setTimeout(() => fetch('/v1/users/me/messageSettings', {
+      method: 'PATCH',
+      headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify({ page_language: language }),
+    }).then((response) => response.json()).catch(() => {})));
   }
 }
 

@@ -20,7 +20,7 @@ export { speak } from './language.js';
 
 const sections = await pageSections;
 
-export const { language, languages, defaultLanguage } = sections[0];
+export const { language, languages } = sections[0];
 
 /**
  * The page's texts by key, with unfilled placeholders.

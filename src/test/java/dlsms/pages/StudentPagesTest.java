@@ -105,6 +105,7 @@ class StudentPagesTest {
         browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
         browser.fill(".messages [name=password]", "password123");
         browser.press(".messages .main");
+        browser.find("#app:not([aria-busy]) .messages [name=OFFERS]");
         // A switch that is pressed while another is being saved must not be lost.
         browser.run("""
                 const { show } = await import('/student/page.js');

@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { language, say } from '../../words.js';
 import { attempt, page, show } from '../page.js';
 import { reader } from '../reads.js';
 
@@ -42,6 +42,10 @@ async function change(body) {
  */
 export const writeIn = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
 
+/** Makes messages use the page's language. Below level 4 it can be stored only as the user's choice. */
+export const keepLanguage = () => page.user?.language || change({ page_language: language })
+  .catch((error) => (error.needsUpgrade || error.status === 400) && change({ language }));
+
 /** @param {SubmitEvent} event */
 const fieldsOf = (event) => {
   event.preventDefault();
@@ -65,6 +69,9 @@ const confirm = (email, proof) => attempt(async () => {
     });
   mails.unconfirmed = '';
   mails.isChanging = false;
+  if (email) {
+    await keepLanguage();
+  }
 });
 
 export function messages() {

@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { switches } from './messages.js';
+import { keepLanguage, switches } from './messages.js';
 import { startWorker } from '../kept.js';
 import { attempt, page, show } from '../page.js';
 
@@ -99,6 +99,7 @@ const turnOn = () => attempt(async () => {
     }
     throw error;
   }
+  await keepLanguage();
   page.said = say('phone.is-on');
 });
 
