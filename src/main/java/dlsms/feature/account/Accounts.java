@@ -60,11 +60,13 @@ public final class Accounts {
     private final Gateway gateway;
     private final Passwords passwords;
     private final OwnerMails mails;
+    private final PasswordMails passwordMails;
     private final boolean isStrict;
     private final AccountLists lists;
 
     Accounts(Gateway gateway, Passwords passwords, OwnerMails mails, boolean isStrict) {
         this.mails = mails;
+        this.passwordMails = new PasswordMails(gateway, mails);
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.passwords = passwords;
@@ -455,18 +457,11 @@ public final class Accounts {
                         User.class)))
                 .thenApply(result -> result.map(changed -> {
                     // A password that staff have set is announced by a notice.
-                    if (call.actor().user().equals(user.id()) && !result.basis().replayed() && !isUnopened(user)) {
-                        mails.send(changed, "password-changed");
+                    if (call.actor().user().equals(user.id()) && !result.basis().replayed()) {
+                        passwordMails.announce(user, changed, proof);
                     }
                     return changed;
                 }));
-    }
-
-    /** Returns whether nobody could ever sign in to the account, so that its first password changes nothing. */
-    private static boolean isUnopened(User user) {
-        return user.passwordHash().isEmpty()
-                && user.standing().identities().isEmpty()
-                && user.standing().signedOut().isEmpty();
     }
 
     /**

@@ -14,6 +14,7 @@ import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -49,7 +50,7 @@ public final class Terms {
         return text.replace("\r\n", "\n").strip();
     }
 
-    private static Optional<Failure> validateTranslations(PrivacyCommand.SetTerms command) {
+    private Optional<Failure> validateTranslations(PrivacyCommand.SetTerms command) {
         if (command.text().isEmpty() && !command.translations().isEmpty()) {
             return Optional.of(Inputs.bad("text", "text is needed for readers whose language has no translation"));
         }
@@ -59,10 +60,21 @@ public final class Terms {
                 .getOrDefault(LibraryDetail.TERMS_TRANSLATIONS, "");
         return command.translations().entrySet().stream()
                 .flatMap(each -> validateTag("translations", each.getKey())
+                        .or(() -> validateShown(each.getKey()))
                         .or(() -> validate(LibraryDetail.TERMS_TEXT, "translations." + each.getKey(), each.getValue()))
                         .stream())
                 .findFirst()
                 .or(() -> validate(LibraryDetail.TERMS_TRANSLATIONS, "translations", stored));
+    }
+
+    /** Pages show the translation for their own language or its base language, so nobody would see any other. */
+    private Optional<Failure> validateShown(String tag) {
+        Set<String> available = gateway.translations().names().keySet();
+        return available.stream().anyMatch(each -> (each + "-").startsWith(tag + "-"))
+                ? Optional.empty()
+                : Optional.of(Inputs.bad(
+                        "translations",
+                        "the pages have no language " + tag + ": use one of " + String.join(", ", available)));
     }
 
     private static Optional<Failure> validateTag(String field, String tag) {

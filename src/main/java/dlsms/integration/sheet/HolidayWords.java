@@ -94,8 +94,8 @@ final class HolidayWords {
                     + "|fériés|festivos|feriados|festività|feestdagen|święta|helgdagar|节假日|假期|祝日|공휴일)");
 
     /** Matches the titles of common public holidays. */
-    static final Pattern HOLIDAYS =
-            words("(?:\\b(?:^holiday|(?:bank|public|national|federal) holiday|good friday|(?:easter|whit) (?:sun|mon)day"
+    static final Pattern HOLIDAYS = words(
+            "(?:\\b(?:^holiday|(?:bank|public|national|federal) holiday|good friday|(?:easter|whit) (?:sun|mon)day"
                     + "|(?:new year(?:['’]?s)?|christmas|easter|thanksgiving|ascension|juneteenth)(?: day)?|pentecost"
                     + "|(?:may|labou?r|boxing|independence|national|republic|constitution|liberation|unity|memorial"
                     + "|columbus|victoria|canada|australia|anzac|waitangi|bastille|marine|king,?(?: jr\\.?)?|mlk"

@@ -375,13 +375,33 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
-    void firstPasswordOfAnImportedAccountIsNotAnnouncedAsAChange() {
+    void firstPasswordIsAnnouncedOnceThePagesHaveReportedTheirLanguage() {
         administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
         redeem("S8", SignIns.code(staff, "S8"));
-        assertThat(node.one.ownerMails).isEmpty();
+        staff.ok("PATCH /v1/users/student:S8/messageSettings", "{'page_language':'de'}");
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.one.ownerMails.isEmpty());
+        assertThat(node.one.ownerMails).containsOnly(Map.entry("new@uni.example", "password-set"));
 
         redeem("S8", SignIns.code(staff, "S8"));
         assertThat(node.one.ownerMails).containsOnly(Map.entry("new@uni.example", "password-changed"));
+    }
+
+    @Test
+    void firstPasswordIsAnnouncedWithoutAVisitUnlessItsCodeCameByEmail() {
+        administrator.ok(
+                "POST /v1/users:import",
+                SignIns.imported("student_id,name,email\nS7,Ann,ann@uni.example\nS8,Bob,bob@uni.example\n"));
+        signIns.anybody().ok("POST /v1/users:requestPasswordReset", "{'student_id':'S7'}");
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.one.ownerMails.isEmpty());
+        assertThat(redeem("S7", node.one.ownerMails.remove("ann@uni.example"))).isEqualTo("OK");
+        redeem("S8", SignIns.code(staff, "S8"));
+
+        node.one.clock.forward(PasswordMails.LANGUAGE_WAIT_MAX);
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> node.one.ownerMails.containsKey("bob@uni.example"));
+        assertThat(node.one.ownerMails).containsOnly(Map.entry("bob@uni.example", "password-set"));
     }
 
     @Test

@@ -47,10 +47,10 @@ class TermsOverHttpTest extends OnOneNode {
     void acceptanceRecordsTheTranslationThatWasRead() {
         JsonCalls staff = JsonCalls.staff(node);
         JsonCalls ann = JsonCalls.student(node, "ann");
-        staff.ok(SET, "{'text':'Be quiet.','translations':{'de':'Ruhe,\\nbitte.','pt-BR':'Silêncio.','fr':' '}}");
+        staff.ok(SET, "{'text':'Be quiet.','translations':{'de':'Ruhe,\\nbitte.','es':'Silencio.','fr':' '}}");
 
         assertThat(ann.get("/v1/terms").get("translations"))
-                .hasToString("{\"de\":\"Ruhe,\\nbitte.\",\"pt-BR\":\"Silêncio.\"}");
+                .hasToString("{\"de\":\"Ruhe,\\nbitte.\",\"es\":\"Silencio.\"}");
         assertThat(ann.outcome("POST /v1/terms:accept", "{'version':1,'language':'fr'}"))
                 .isEqualTo("TERMS_CHANGED");
         ann.ok("POST /v1/terms:accept", "{'version':1,'language':'de'}");
@@ -61,11 +61,17 @@ class TermsOverHttpTest extends OnOneNode {
 
     @Test
     void badTranslationsAreRefused() {
-        String tooMany = Stream.of("de", "fr", "es", "it", "pl", "zh")
+        String tooMany = Stream.of("de", "fr", "es", "en", "zh")
                 .map(tag -> "'" + tag + "':'" + "x".repeat(20_000) + "'")
                 .collect(Collectors.joining(","));
 
-        for (String bad : List.of("'German':'x'", "'de':'a\\u001fb'", "'de':'" + "x".repeat(20_001) + "'", tooMany)) {
+        for (String bad : List.of(
+                "'German':'x'",
+                "'de-DE':'x'",
+                "'pl':'x'",
+                "'de':'a\\u001fb'",
+                "'de':'" + "x".repeat(20_001) + "'",
+                tooMany)) {
             assertThat(JsonCalls.staff(node).outcome(SET, "{'text':'a','translations':{" + bad + "}}"))
                     .isEqualTo("BAD_VALUE");
         }

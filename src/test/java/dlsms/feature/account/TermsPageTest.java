@@ -129,6 +129,22 @@ class TermsPageTest {
     }
 
     @Test
+    void staffAreAskedBeforeAnUnchangedTranslationBecomesANewVersion() {
+        staff.ok("POST /v1/terms:set", "{'text':'Keep quiet.','translations':{'de':'Bitte Ruhe.'}}");
+        staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
+        alice.signIn("/staff#terms");
+        browser.fill("[name=text]", "No food.");
+        browser.press(".terms-editor .main");
+        browser.await("dialog", "Deutsch");
+        browser.find(".terms-editor details[open]");
+        browser.picture(Path.of("target/pictures/student/terms-unchanged.png"));
+        assertThat(staff.get("/v1/terms").get("version").getAsInt()).isOne();
+
+        browser.press("dialog .main");
+        browser.await(".terms-editor", "Version 2");
+    }
+
+    @Test
     void staffPublishCorrectAndRemoveTerms() {
         staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
         alice.signIn("/staff#terms");

@@ -93,7 +93,21 @@ async function saveDraft(correction) {
   return save({ text, url, translations: translated.length ? Object.fromEntries(translated) : undefined, correction });
 }
 
-const publish = () => attempt(() => saveDraft(false), say('staff.terms-published'));
+/** Publishes the draft. Asks first if the terms have changed but a translation hasn't, because it may be outdated. */
+function publish() {
+  const { saved = {}, draft: { text, url, ...translations } } = state;
+  const unchanged = Object.keys(translations).filter((tag) => saved[tag] && saved[tag] === translations[tag]);
+  if (!unchanged.length || (text === saved.text && url === saved.url)) {
+    return attempt(() => saveDraft(false), say('staff.terms-published'));
+  }
+  document.querySelector('.terms-editor details')?.setAttribute('open', '');
+  const question = say('staff.terms-unchanged', { languages: unchanged.map(languageName).join(', ') });
+  return open(() => form(say('staff.terms-publish-new'), html`<p>${question}</p>`, {
+    text: say('staff.terms-publish-anyway'),
+    said: say('staff.terms-published'),
+    send: () => saveDraft(false).then(close),
+  }, html`<button type="button" @click=${close}>${say('staff.terms-edit-translations')}</button>`));
+}
 
 const correct = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
 
