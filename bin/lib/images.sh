@@ -3,7 +3,7 @@
 # this checkout's JDK and Maven. They declare the same as the real images, as far as compose.yaml relies on it.
 
 postgres_version=17
-root_packages=('?essential' passwd nginx redis-server "postgresql-$postgres_version" wget age curl)
+root_packages=('?essential' passwd nginx redis-server "postgresql-$postgres_version" wget age curl faketime)
 
 # Adds the users and symbolic links that the packages' installation scripts would have created.
 complete_root() { # root folder

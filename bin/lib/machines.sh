@@ -5,7 +5,7 @@ debian_release=trixie
 groups=$(findmnt -n -t cgroup2 -o TARGET | head -1)/dlsms-servers
 
 # The packages that the machines install. They are downloaded in advance, because the machines have no network access.
-to_install=(nginx nftables adduser prometheus postgresql age)
+to_install=(nginx nftables adduser prometheus postgresql age faketime)
 
 has_base() { [[ $(cat "$1/complete" 2>/dev/null) == "${to_install[*]}" ]]; }
 
@@ -38,12 +38,20 @@ make_network() { # address
 
 # start_machine NAME ADDRESS
 start_machine() {
-  local folder=$work/machines/$1 boot
-  boot=$(declare -f boot)
-  mkdir -p "$folder"/{upper,work,root} "$groups/$1"
+  local folder=$work/machines/$1
+  mkdir -p "$folder"/{upper,work,root}
   mount -t overlay overlay -o "lowerdir=$work/base,upperdir=$folder/upper,workdir=$folder/work" "$folder/root"
   echo "$1" >"$folder/root/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s.example.org %s\n' "$1" "$1" >"$folder/root/etc/hosts"
+  switch_on "$@"
+}
+
+# switch_on NAME ADDRESS: boots a machine with the files that it has.
+switch_on() {
+  local folder=$work/machines/$1 boot
+  boot=$(declare -f boot)
+  [[ ! -d $groups/$1 ]] || find "$groups/$1" -depth -type d -exec rmdir {} +
+  mkdir -p "$groups/$1"
   (
     echo 0 >"$groups/$1/cgroup.procs"
     exec unshare --net --mount --uts --ipc --pid --cgroup --fork --kill-child \

@@ -44,8 +44,8 @@ final class CertsCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "DIR",
             defaultValue = "tls",
-            description = "folder of the certificate authority; its ca.key is needed only for new"
-                    + " nodes: keep it safe (${DEFAULT-VALUE})")
+            description = "folder of the certificate authority; keep its ca.key, which renewals"
+                    + " and new nodes need (${DEFAULT-VALUE})")
     private Path folder;
 
     @Mixin

@@ -5,6 +5,8 @@ import dlsms.feature.cluster.ExpiryScheduler;
 import dlsms.feature.cluster.LevelRaiser;
 import dlsms.feature.cluster.SampleRules;
 import dlsms.feature.cluster.StateComparison;
+import dlsms.feature.doctor.DailyChecks;
+import dlsms.feature.doctor.LiveCluster;
 import dlsms.feature.notices.NoticeList;
 import dlsms.feature.presence.ScreenWatch;
 import dlsms.feature.privacy.NameSweeper;
@@ -12,11 +14,12 @@ import dlsms.feature.settings.TimeZones;
 import dlsms.integration.auth.Passwords;
 import dlsms.service.Gateway;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A node's background tasks: cluster initialization, upgrades, deadlines and retention. */
+/** A node's background tasks: cluster initialization, upgrades, deadlines, retention and health checks. */
 final class BackgroundTasks {
 
     private final ServerConfig config;
@@ -51,6 +54,14 @@ final class BackgroundTasks {
         parts.own(new ExpiryScheduler(gateway)).start();
         parts.own(new NameSweeper(gateway, notices)).start();
         bootstrap.start();
+    }
+
+    /** The checks wait for other servers, so they have a thread of their own. */
+    void startDailyChecks(LiveCluster cluster, Optional<DailyChecks.Operator> operator) {
+        var daily = new DailyChecks(
+                config.id().value(), cluster, cluster.doctor().history(), config.data(), operator, Instant.now());
+        parts.own(new PeriodicChecks(List.of(() -> daily.runIfDue(Instant.now()))))
+                .start(DailyChecks.INTERVAL, DailyChecks.INTERVAL);
     }
 
     private Bootstrap.InitialData initialData(Passwords passwords) {

@@ -11,8 +11,6 @@ import dlsms.feature.messages.MessageQueues;
 import dlsms.integration.auth.SignInCheck;
 import dlsms.integration.auth.TokenKeyFingerprints;
 import dlsms.net.proxy.OutgoingProxy;
-import dlsms.net.tls.FrontCertificate;
-import dlsms.net.tls.TlsFolder;
 import dlsms.service.Gateway;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,9 +23,6 @@ import java.util.function.Supplier;
 
 /** Connects the health checks to the files and servers in a node's configuration. */
 public final class DoctorSetup {
-
-    private static final String RENEW_PUBLIC = "Renew it with its issuer; no restart is needed.";
-    private static final String RENEW_FRONT = "Renew it with its issuer, then reload nginx or Apache.";
 
     private DoctorSetup() {}
 
@@ -43,7 +38,10 @@ public final class DoctorSetup {
         checks.add(Check.local(Topic.NODES, () -> tokenSecrets(tokenKeys.differing())));
         checks.add(Check.local(Topic.DISK, () -> disk(gateway, config.data())));
         checks.add(Check.local(Topic.CLOCKS, () -> clock(gateway)));
-        checks.add(Check.local(Topic.CERTIFICATES, () -> certificates(config)));
+        checks.add(Check.local(
+                Topic.CERTIFICATES,
+                () -> CertificateChecks.run(
+                        config, gateway.node().view().members().members().size() == 1, Instant.now())));
         outside.backups().ifPresent(folder -> checks.add(Check.local(Topic.BACKUPS, () -> backup(folder))));
         checks.addAll(signIn(config.access().signInChecks()));
         checks.add(Check.fixed(
@@ -54,6 +52,9 @@ public final class DoctorSetup {
         checks.add(outside.mail()
                 .map(mail -> mailServer(mail, queues))
                 .orElse(Check.fixed(Topic.EMAIL.off("--mail-server is not set."))));
+        if (outside.mail().filter(mail -> mail.operator().isEmpty()).isPresent()) {
+            checks.add(Check.fixed(Topic.EMAIL.warning("Nobody is emailed about problems. Set --operator-email.")));
+        }
         outside.mail().flatMap(DoctorSetup::bounceMailbox).ifPresent(checks::add);
         checks.add(Check.local(
                 Topic.PROXIES,
@@ -77,36 +78,6 @@ public final class DoctorSetup {
 
     private static List<Finding> clock(Gateway gateway) {
         return List.of(NodeFindings.clock(gateway.node().view().clock(), gateway.aheadMillis()));
-    }
-
-    /** Reads the files again, because a running node keeps its old certificates if the renewed ones are invalid. */
-    private static List<Finding> certificates(ServerConfig config) {
-        var found = new ArrayList<Finding>();
-        Instant now = Instant.now();
-        try {
-            config.tls().ifPresent(tls -> {
-                TlsFolder.Material keys = NodeTls.readFolder(config, tls).now();
-                found.add(NodeFindings.certificate(
-                        tls.folder().resolve(TlsFolder.CERTIFICATE),
-                        keys.node().end(),
-                        now,
-                        "Renew it with 'dlsms certs' or its issuer."));
-                if (!keys.callers().equals(keys.node())) {
-                    found.add(NodeFindings.certificate(
-                            tls.folder().resolve(TlsFolder.PUBLIC_CERTIFICATE),
-                            keys.callers().end(),
-                            now,
-                            RENEW_PUBLIC));
-                }
-            });
-            config.outside()
-                    .frontCertificate()
-                    .ifPresent(file -> FrontCertificate.readEnd(file)
-                            .ifPresent(end -> found.add(NodeFindings.certificate(file, end, now, RENEW_FRONT))));
-        } catch (IllegalArgumentException e) {
-            found.add(Topic.CERTIFICATES.problem("Fix this before the next restart: " + e.getMessage()));
-        }
-        return found;
     }
 
     private static List<Finding> backup(Path folder) {

@@ -21,7 +21,8 @@ final class MailOptions {
             NodeOption.MAIL_BOUNCES_PASSWORD_FILE,
             NodeOption.MAIL_CA,
             NodeOption.MAIL_EHLO,
-            NodeOption.MAIL_PER_HOUR);
+            NodeOption.MAIL_PER_HOUR,
+            NodeOption.OPERATOR_EMAIL);
 
     private final ConfigReader reader;
 
@@ -61,7 +62,8 @@ final class MailOptions {
                     mailbox(),
                     new EhloName(
                             reader.given(NodeOption.MAIL_EHLO),
-                            SignInServices.site(reader).map(URI::getHost)));
+                            SignInServices.site(reader).map(URI::getHost)),
+                    reader.given(NodeOption.OPERATOR_EMAIL));
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage("--mail-server and its options: " + e.getMessage());
         }

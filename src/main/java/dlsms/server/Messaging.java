@@ -4,6 +4,7 @@ import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.statemachine.PersonalNotices;
+import dlsms.feature.doctor.DailyChecks;
 import dlsms.feature.messages.BounceMailbox;
 import dlsms.feature.messages.BounceReader;
 import dlsms.feature.messages.BounceTokens;
@@ -12,6 +13,7 @@ import dlsms.feature.messages.Dispatch;
 import dlsms.feature.messages.EmailCodeSender;
 import dlsms.feature.messages.Letter;
 import dlsms.feature.messages.MailSender;
+import dlsms.feature.messages.MailSettings;
 import dlsms.feature.messages.MailedCodes;
 import dlsms.feature.messages.MessageLinks;
 import dlsms.feature.messages.MessageQueues;
@@ -70,6 +72,14 @@ final class Messaging implements AutoCloseable {
     /** Returns the push notification sender, or empty if push is not configured. */
     Optional<NotificationSender> notifications() {
         return push.map(sender -> sender);
+    }
+
+    /** Returns the sender of emails to the operator, or empty if no address is configured. */
+    Optional<DailyChecks.Operator> operator() {
+        return config.mail()
+                .flatMap(MailSettings::operator)
+                .map(address -> (subject, lines) ->
+                        mail.orElseThrow().tell(subject, lines, address).failure());
     }
 
     MessageQueues queues() {

@@ -30,7 +30,8 @@ public enum NodeOption {
             "DIR",
             "",
             "encrypts all connections with the keys in this folder: ca.crt, node.crt and node.key, as"
-                    + " written by 'dlsms certs', and optionally public.crt and public.key for clients. Plain HTTP"
+                    + " written by 'dlsms certs', and optionally public.crt and public.key for clients. With"
+                    + " ca.key there too, the node renews its certificate itself. Plain HTTP"
                     + " then listens on loopback only, unless --http-bind names another address"),
     HTTPS_PORT("PORT", "8443", "with --tls: port of the pages and the API for browsers. 0 picks a free port"),
     ALLOW_PLAIN_TEXT("", "false", "with --tls: also accepts unencrypted connections, while a cluster migrates to TLS"),
@@ -234,6 +235,7 @@ public enum NodeOption {
             "20000",
             "with --mail-server: maximum number of emails that this node sends per hour. A tenth is"
                     + " reserved for offers of free seats and reminders"),
+    OPERATOR_EMAIL("ADDRESS", "", "with --mail-server: address that gets the new findings of the daily health checks"),
     PUSH_SERVICES(
             "HOST,...",
             PushServices.USUAL,

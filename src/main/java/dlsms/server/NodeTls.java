@@ -5,6 +5,7 @@ import dlsms.engine.raft.Membership;
 import dlsms.net.tls.FrontCertificate;
 import dlsms.net.tls.KeyAndCertificates;
 import dlsms.net.tls.SecurePorts;
+import dlsms.net.tls.SelfRenewal;
 import dlsms.net.tls.TlsFolder;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -21,12 +22,15 @@ import java.util.stream.Stream;
 /** A node's TLS keys and certificates, and the ports that use them. Certificates can be renewed while the node runs. */
 final class NodeTls implements AutoCloseable {
 
+    private final SelfRenewal renewal;
     private final TlsFolder folder;
     private final SecurePorts ports;
     private volatile Supplier<Optional<Membership>> members = Optional::empty;
     private KeyAndCertificates shown;
 
     private NodeTls(ServerConfig config, ServerConfig.Tls wanted) {
+        this.renewal = new SelfRenewal(wanted.folder());
+        renewal.renewIfDue(Instant.now()); // the certificate may have expired while the server was off
         this.folder = readFolder(config, wanted);
         this.shown = folder.now().callers();
         this.ports = new SecurePorts(folder, wanted.allowsPlain(), () -> hosts(config));
@@ -72,11 +76,12 @@ final class NodeTls implements AutoCloseable {
     }
 
     /**
-     * Reloads renewed certificates. Called periodically.
+     * Renews the certificate if it is due, and reloads changed files. Called periodically.
      *
      * @param renewed receives a renewed key and certificate for clients
      */
     void reloadIfChanged(Consumer<KeyAndCertificates> renewed) {
+        renewal.renewIfDue(Instant.now());
         folder.reloadIfChanged(Instant.now());
         if (keys() != shown) {
             shown = keys();

@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -7,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs short tasks once a second on one thread, to poll for conditions that raise no event. */
+/** Runs tasks periodically on one thread, to poll for conditions that raise no event. */
 final class PeriodicChecks implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicChecks.class);
 
-    private static final long INTERVAL_MILLIS = 1_000;
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
 
     private final List<Runnable> checks;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -22,8 +23,13 @@ final class PeriodicChecks implements AutoCloseable {
         this.checks = List.copyOf(checks);
     }
 
+    /** Runs the tasks now, and then once a second. */
     void start() {
-        thread.scheduleWithFixedDelay(this::round, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        start(Duration.ZERO, DEFAULT_INTERVAL);
+    }
+
+    void start(Duration delay, Duration interval) {
+        thread.scheduleWithFixedDelay(this::round, delay.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void round() {
@@ -32,7 +38,9 @@ final class PeriodicChecks implements AutoCloseable {
                 check.run();
             } catch (RuntimeException e) {
                 // A failed check must not stop later checks.
-                LOG.error("event=look-failed", e);
+                if (!thread.isShutdown()) {
+                    LOG.error("event=look-failed", e);
+                }
             }
         }
     }

@@ -9,6 +9,7 @@ import dlsms.feature.account.Access;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.doctor.LiveCluster;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.http.HttpPort;
@@ -115,6 +116,8 @@ public final class Server implements AutoCloseable {
             httpPort = web.serve(api.directCalls(metrics.calls()), gateway, access, metrics.registry());
             replica.start();
             tasks.start(replica, useCases.noticeList(), metrics.registry());
+            var cluster = new LiveCluster(gateway, doctor, replica.links()::readHealth);
+            tasks.startDailyChecks(cluster, messaging.operator());
             ports = OpenPorts.of(config, publicPort.port(), peerAddress, httpPort);
             ports.log();
 

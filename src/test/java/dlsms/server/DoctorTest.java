@@ -76,7 +76,13 @@ class DoctorTest {
 
             authority.issue("front", List.of("localhost"), Instant.now());
             Files.move(folder.resolve("backups/.failed"), folder.resolve("backups/.complete"));
-            awaitReport(cluster, 0, "ok +backups +n2", "ok +certificates +n3", "problems: 0, warnings: 1");
+            awaitReport(
+                    cluster,
+                    0,
+                    "ok +backups +n2",
+                    "ok +certificates +n3",
+                    "Set --operator-email",
+                    "problems: 0, warnings: 2");
             assertThat(mail.mails()).isEmpty();
 
             List.of("n3", "n4", "n5").forEach(cluster::stop);
@@ -108,6 +114,19 @@ class DoctorTest {
                         "WARNING +proxies +n1: All callers behind 127.0.0.1 .* --trusted-proxies",
                         "WARNING +backups +No node reports a backup");
             }
+        }
+    }
+
+    @Test
+    void aNodeWithTheAuthoritysKeyRenewsACertificateThatExpiredWhileItWasOff() throws Exception {
+        Path keys = authority.issue("n1", List.of("127.0.0.1"), Instant.now().minus(Duration.ofDays(400)));
+        Path key = Files.copy(folder.resolve("ca/ca.key"), keys.resolve("ca.key"));
+        var options = Map.of(NodeOption.TLS, keys.toString(), NodeOption.HTTPS_PORT, "0");
+        try (var cluster = new EmbeddedCluster(folder, 1, id -> options)) {
+            awaitReport(cluster, 0, "ok +certificates +n1: .*node.crt is valid", "ca.crt is valid", "ok +keys");
+
+            Files.delete(key);
+            awaitReport(cluster, 0, "WARNING +certificates +n1: .*can't renew itself.*install .* tls/ca.key");
         }
     }
 

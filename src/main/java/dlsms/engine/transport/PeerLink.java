@@ -10,9 +10,11 @@ import dlsms.wire.raft.CountAttemptRequest;
 import dlsms.wire.raft.CountAttemptResponse;
 import dlsms.wire.raft.DiagnoseRequest;
 import dlsms.wire.raft.DiagnoseResponse;
+import dlsms.wire.raft.HealthRecord;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
+import dlsms.wire.raft.ReadHealthRequest;
 import dlsms.wire.raft.TimeoutNowRequest;
 import dlsms.wire.raft.VoteRequest;
 import dlsms.wire.raft.VoteResponse;
@@ -109,7 +111,18 @@ final class PeerLink {
     CompletableFuture<Optional<byte[]>> diagnose(Duration timeout) {
         var answer = new CompletableFuture<DiagnoseResponse>();
         stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new OneAnswer<>(answer));
-        return answer.thenApply(response -> Optional.of(response.getDiagnosis().toByteArray()))
+        return ifImplemented(
+                answer.thenApply(response -> response.getDiagnosis().toByteArray()));
+    }
+
+    CompletableFuture<Optional<HealthRecord>> readHealth(Duration timeout) {
+        var answer = new CompletableFuture<HealthRecord>();
+        stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new OneAnswer<>(answer));
+        return ifImplemented(answer);
+    }
+
+    private static <A> CompletableFuture<Optional<A>> ifImplemented(CompletableFuture<A> answer) {
+        return answer.thenApply(Optional::of)
                 .exceptionallyCompose(error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(error));

@@ -12,11 +12,13 @@ import dlsms.wire.raft.DiagnoseRequest;
 import dlsms.wire.raft.DiagnoseResponse;
 import dlsms.wire.raft.ForwardRequest;
 import dlsms.wire.raft.ForwardResponse;
+import dlsms.wire.raft.HealthRecord;
 import dlsms.wire.raft.HelloRequest;
 import dlsms.wire.raft.HelloResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
+import dlsms.wire.raft.ReadHealthRequest;
 import dlsms.wire.raft.SnapshotRequest;
 import dlsms.wire.raft.SnapshotResponse;
 import dlsms.wire.raft.StateReport;
@@ -50,6 +52,17 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     private final Node node;
     private final IoLoop io;
     private final Supplier<CompletableFuture<byte[]>> diagnosis;
+    private final Supplier<HealthRecord> health;
+
+    /** Creates the service of a node without daily health checks. */
+    public PeerService(
+            TransportSettings settings,
+            PeerLinks links,
+            Node node,
+            IoLoop io,
+            Supplier<CompletableFuture<byte[]>> diagnosis) {
+        this(settings, links, node, io, diagnosis, HealthRecord::getDefaultInstance);
+    }
 
     /** @param diagnosis starts this node's health checks, without blocking */
     public PeerService(
@@ -57,7 +70,9 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             PeerLinks links,
             Node node,
             IoLoop io,
-            Supplier<CompletableFuture<byte[]>> diagnosis) {
+            Supplier<CompletableFuture<byte[]>> diagnosis,
+            Supplier<HealthRecord> health) {
+        this.health = health;
         this.settings = settings;
         this.links = links;
         this.node = node;
@@ -183,6 +198,12 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
                     .build());
             response.onCompleted();
         });
+    }
+
+    @Override
+    public void readHealth(ReadHealthRequest request, StreamObserver<HealthRecord> response) {
+        response.onNext(health.get());
+        response.onCompleted();
     }
 
     private static Throwable invalid(IllegalArgumentException why) {

@@ -1,12 +1,15 @@
 package dlsms.feature.doctor;
 
+import dlsms.core.seat.IssuedKey;
 import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import dlsms.service.Voters;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,6 +24,7 @@ final class ClusterChecks {
         return List.of(
                 Check.local(Topic.NODES, () -> List.of(majority(gateway))),
                 Check.local(Topic.NODES, () -> upgrade(gateway)),
+                Check.local(Topic.KEYS, () -> keys(gateway)),
                 Check.local(Topic.MESSAGES, () -> messages(gateway)));
     }
 
@@ -40,6 +44,22 @@ final class ClusterChecks {
                 ? List.of(Topic.NODES.warning(
                         "Upgrades are on hold, so new features stay disabled. See 'dlsms upgrade --help'."))
                 : List.of();
+    }
+
+    private static List<Finding> keys(Gateway gateway) {
+        Instant now = gateway.now();
+        Result<List<User>> read = gateway.read(
+                        Call.bySystem("", Check.WAIT_MAX).here(0),
+                        state -> state.users().stream()
+                                .filter(user -> !user.security().keys().isEmpty())
+                                .toList())
+                .join();
+        if (!(read instanceof Result.Ok<List<User>>(List<User> programs, var _))) {
+            return List.of(Topic.KEYS.warning("The node is too busy to read the keys. Try again."));
+        }
+        var keys = new TreeMap<String, List<IssuedKey>>();
+        programs.forEach(user -> keys.put(user.studentId(), user.security().keysAt(now)));
+        return KeyFindings.of(keys, now);
     }
 
     private static List<Finding> messages(Gateway gateway) {

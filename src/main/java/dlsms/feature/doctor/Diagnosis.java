@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** The findings of all nodes, sorted by topic and severity. Equal findings are merged into one line. */
-record Diagnosis(List<Line> lines) {
+public record Diagnosis(List<Line> lines) {
 
     /** One node is enough for each of these topics, so they are missing only if no node reports on them. */
     private static final List<Finding> IF_UNREPORTED = List.of(
@@ -19,7 +19,7 @@ record Diagnosis(List<Line> lines) {
             Topic.CERTIFICATES.off("No certificate is monitored. See --tls and --front-certificate."));
 
     /** @param nodes empty if the finding concerns the cluster as a whole */
-    record Line(Finding finding, List<String> nodes) {}
+    public record Line(Finding finding, List<String> nodes) {}
 
     static Diagnosis of(List<Finding> ofCluster, SortedMap<String, List<Finding>> byNode) {
         var nodes = new LinkedHashMap<Finding, List<String>>();

@@ -4,17 +4,19 @@ import dlsms.engine.node.NodeView;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Collects the health checks of all nodes. Each node runs its own, with its own files and network. Thread-safe. */
 public final class Doctor {
 
     private static final Duration PEER_WAIT = Check.WAIT_MAX.plusSeconds(2);
 
-    private static final Finding SILENT = Topic.NODES.problem(
+    static final Finding SILENT = Topic.NODES.problem(
             "The node doesn't answer. Read its log and start it. If it is running, check its peer port.");
     private static final Finding OLDER =
             Topic.NODES.warning("The node runs a release without these checks. Finish the upgrade.");
@@ -23,6 +25,7 @@ public final class Doctor {
     private final List<Check> nodeChecks;
     private final List<Check> clusterChecks;
     private final Peers peers;
+    private final HealthHistory history = new HealthHistory();
 
     /** Calls {@link #encodedNodeFindings} on another node. */
     public interface Peers {
@@ -38,17 +41,32 @@ public final class Doctor {
         this.peers = peers;
     }
 
+    public HealthHistory history() {
+        return history;
+    }
+
+    /** Diagnoses the cluster for a caller. The result also replaces the one that staff see on their pages. */
     CompletableFuture<Result<Diagnosis>> diagnose() {
+        Supplier<Diagnosis> running = start();
+        return gateway.runAsync(() -> {
+            Diagnosis diagnosis = running.get();
+            history.diagnosed(diagnosis, Instant.now());
+            return Result.ok(diagnosis);
+        });
+    }
+
+    /** Starts the checks of all nodes. The supplier waits for them. */
+    Supplier<Diagnosis> start() {
         NodeView view = gateway.node().view();
         var running = new TreeMap<String, CompletableFuture<List<Finding>>>();
         running.put(view.self(), run(nodeChecks));
         view.members().members().forEach(member -> running.computeIfAbsent(member.id(), this::ask));
-        return gateway.runAsync(() -> {
+        return () -> {
             List<Finding> ofCluster = run(clusterChecks).join();
             var byNode = new TreeMap<String, List<Finding>>();
             running.forEach((node, findings) -> byNode.put(node, findings.join()));
-            return Result.ok(Diagnosis.of(ofCluster, byNode));
-        });
+            return Diagnosis.of(ofCluster, byNode);
+        };
     }
 
     /** Runs this node's checks for a peer. */

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Evaluates a node's measurements. The thresholds are those of the Prometheus alerts. */
+/** Evaluates a node's measurements. Where a Prometheus alert exists, it has the same threshold or a later one. */
 public final class NodeFindings {
 
     private static final long GIBIBYTE = 1L << 30;
@@ -18,6 +18,8 @@ public final class NodeFindings {
     private static final long CLOCK_OFFSET_MICROS_MAX = 1_000_000;
     private static final long STATE_AHEAD_MILLIS_MAX = 60_000;
     private static final Duration CERTIFICATE_VALIDITY_MIN = Duration.ofDays(14);
+    private static final Duration LONG_LIVED_VALIDITY_MIN = Duration.ofDays(30);
+    private static final Duration LONG_LIVED_WARNING = Duration.ofDays(60);
     private static final Duration BACKUP_AGE_MAX = Duration.ofDays(2);
     private static final Duration PROJECTION_LAG_MAX = Duration.ofMinutes(1);
 
@@ -58,10 +60,21 @@ public final class NodeFindings {
 
     /** @param renewal the sentence that says how to renew the certificate */
     public static Finding certificate(Path file, Instant end, Instant now, String renewal) {
-        return end.isAfter(now.plus(CERTIFICATE_VALIDITY_MIN))
-                ? Topic.CERTIFICATES.ok(file + " is valid until " + TIME.format(end) + ".")
-                : Topic.CERTIFICATES.problem(file + (end.isAfter(now) ? " expires at " : " expired at ")
-                        + TIME.format(end) + ". " + renewal);
+        return certificate(file, end, now, renewal, CERTIFICATE_VALIDITY_MIN, CERTIFICATE_VALIDITY_MIN);
+    }
+
+    /** Warns earlier than {@link #certificate}, which leaves time for tools such as certbot to renew. */
+    public static Finding longLivedCertificate(Path file, Instant end, Instant now, String renewal) {
+        return certificate(file, end, now, renewal, LONG_LIVED_WARNING, LONG_LIVED_VALIDITY_MIN);
+    }
+
+    private static Finding certificate(
+            Path file, Instant end, Instant now, String renewal, Duration warning, Duration validityMin) {
+        if (end.isAfter(now.plus(warning))) {
+            return Topic.CERTIFICATES.ok(file + " is valid until " + TIME.format(end) + ".");
+        }
+        String text = file + (end.isAfter(now) ? " expires at " : " expired at ") + TIME.format(end) + ". " + renewal;
+        return end.isAfter(now.plus(validityMin)) ? Topic.CERTIFICATES.warning(text) : Topic.CERTIFICATES.problem(text);
     }
 
     /** Returns empty if this server has never attempted a backup. */

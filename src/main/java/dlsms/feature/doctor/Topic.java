@@ -6,6 +6,7 @@ public enum Topic {
     DISK("runbook.md#disk-full"),
     CLOCKS("runbook.md#clock-skew"),
     CERTIFICATES("runbook.md#certificate-expiry"),
+    KEYS("runbook.md#key-expiry"),
     BACKUPS("runbook.md#backup-failed"),
     SIGN_IN("running/sign-in.md#testing-the-settings"),
     SECURITY("running/security.md#a-strict-installation"),

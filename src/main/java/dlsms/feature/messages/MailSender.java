@@ -10,6 +10,7 @@ import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.MimeMessage;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -144,11 +145,20 @@ public final class MailSender implements Sender, AutoCloseable {
      * @param text the key of the text in the language files
      */
     Delivery say(MessageWords words, String text, Map<String, String> values, String target) {
-        String id = text + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
+        return sendNow(text, MessageText.of(words, text, values), target);
+    }
+
+    /** Sends an English email to an operator, ignoring the hourly limit. */
+    public Delivery tell(String subject, List<String> lines, String target) {
+        return sendNow("operator", new MessageText(Translations.bundled().choose(), subject, "", lines), target);
+    }
+
+    private Delivery sendNow(String kind, MessageText text, String target) {
+        String id = kind + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
         // Don't send during an outage: retrying a wrong password would lock the account at the mail server.
         return outage.now()
                 .<Delivery>map(each -> each)
-                .orElseGet(() -> start(id, target, () -> writer.say(id, target, MessageText.of(words, text, values))));
+                .orElseGet(() -> start(id, target, () -> writer.say(id, target, text)));
     }
 
     /** Counts a short email that strangers can cause against the hourly limit, and returns whether it may be sent. */

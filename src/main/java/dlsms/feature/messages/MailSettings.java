@@ -18,6 +18,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param trust the socket factory that validates the server's certificate; empty for Java's default
  * @param mailsPerHour the maximum number of emails sent in any hour
  * @param bounces the mailbox that receives emails to {@code from}; empty if bounces are not processed
+ * @param operator the address that gets the findings of the health checks
  */
 public record MailSettings(
         Server server,
@@ -27,7 +28,21 @@ public record MailSettings(
         Optional<SSLSocketFactory> trust,
         int mailsPerHour,
         Optional<Mailbox> bounces,
-        EhloName ehlo) {
+        EhloName ehlo,
+        Optional<String> operator) {
+
+    /** Creates settings without an operator's address. */
+    public MailSettings(
+            Server server,
+            Optional<String> password,
+            String from,
+            Optional<String> replyTo,
+            Optional<SSLSocketFactory> trust,
+            int mailsPerHour,
+            Optional<Mailbox> bounces,
+            EhloName ehlo) {
+        this(server, password, from, replyTo, trust, mailsPerHour, bounces, ehlo, Optional.empty());
+    }
 
     /** Creates settings with the default EHLO name. */
     public MailSettings(
@@ -162,6 +177,7 @@ public record MailSettings(
         }
         address(from);
         replyTo.ifPresent(MailSettings::address);
+        operator = operator.map(each -> address(each).getAddress());
     }
 
     /** Parses one email address, with or without a name. */

@@ -5,7 +5,9 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +22,11 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
  */
 public final class Authority {
 
-    private static final String KEY = "ca.key";
+    static final String KEY = "ca.key";
+
+    /** Longer than the lifetime of a node's certificate, so that none outlives its authority. */
+    private static final Duration EXTENDED_BEFORE = Duration.ofDays(2 * 365);
+
     private static final String SECRET = "rw-------";
     private static final String PUBLIC = "rw-r--r--";
 
@@ -33,20 +39,38 @@ public final class Authority {
     }
 
     /**
-     * Reads the certificate authority in the folder, or creates one if there is none.
+     * Reads the certificate authority in the folder, or creates one if there is none. One that expires
+     * within two years is extended.
      *
      * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
      */
     public static Authority in(Path folder, Instant now) throws IOException {
         Path certificate = folder.resolve(TlsFolder.AUTHORITY);
         if (Files.exists(certificate)) {
-            return new Authority(folder, KeyAndCertificates.read(certificate, folder.resolve(KEY)));
+            return existing(folder, now);
         }
         KeyAndCertificates made = Certificates.authority(now);
         Files.createDirectories(folder);
         write(folder.resolve(KEY), SECRET, new JcaPKCS8Generator(made.key(), null));
         write(certificate, PUBLIC, made.chain().getFirst());
         return new Authority(folder, made);
+    }
+
+    static Authority existing(Path folder, Instant now) throws IOException {
+        Path certificate = folder.resolve(TlsFolder.AUTHORITY);
+        KeyAndCertificates keys = KeyAndCertificates.read(certificate, folder.resolve(KEY));
+        if (keys.chain().size() == 1
+                && Certificates.isOwnAuthority(keys.chain().getFirst())
+                && keys.end().isBefore(now.plus(EXTENDED_BEFORE))) {
+            keys = Certificates.extendedAuthority(keys, now);
+            write(certificate, PUBLIC, keys.chain().getFirst());
+        }
+        return new Authority(folder, keys);
+    }
+
+    /** Replaces a certificate that this authority has signed. The key stays, so no reader sees a mismatched pair. */
+    void extend(Path file, Instant now) throws IOException {
+        write(file, PUBLIC, Certificates.extended(Pem.certificates(file).getFirst(), keys, now));
     }
 
     /**
@@ -81,7 +105,7 @@ public final class Authority {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
         Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
-        Files.writeString(fresh, text.toString());
+        Files.writeString(fresh, text.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
@@ -17,21 +18,23 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Creates certificates, each with a new key. */
+/** Creates certificates, each with a new key, and extends existing ones. */
 final class Certificates {
 
-    /** The certificate authority's lifetime, chosen to outlast the servers. */
+    /** The certificate authority's lifetime. */
     private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3_650);
 
     /** The certificate lifetime: the longest that browsers accept from a public authority. */
@@ -40,6 +43,7 @@ final class Certificates {
     /** How far certificates are backdated, to allow for clock differences. */
     private static final Duration BEFORE = Duration.ofHours(1);
 
+    private static final String AUTHORITY_PREFIX = "DL-SMS ";
     private static final int SERIAL_BITS = 120;
     private static final int NAME_BITS = 60;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -51,7 +55,7 @@ final class Certificates {
      * clear error.
      */
     static KeyAndCertificates authority(Instant now) {
-        String name = "DL-SMS " + new BigInteger(NAME_BITS, RANDOM).toString(Character.MAX_RADIX);
+        String name = AUTHORITY_PREFIX + new BigInteger(NAME_BITS, RANDOM).toString(Character.MAX_RADIX);
         return signed(Optional.empty(), name, now.plus(AUTHORITY_LIFETIME), now, draft -> {
             draft.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             draft.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -74,6 +78,53 @@ final class Certificates {
         });
     }
 
+    /** Returns whether {@link #authority} has created this certificate. */
+    static boolean isOwnAuthority(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().getName().startsWith("CN=" + AUTHORITY_PREFIX);
+    }
+
+    /** Extends an authority. It keeps its name and key, so everything that it has signed stays valid. */
+    static KeyAndCertificates extendedAuthority(KeyAndCertificates authority, Instant now) {
+        X509Certificate old = authority.chain().getFirst();
+        X509Certificate extended =
+                copy(old, old.getNotBefore().toInstant(), now.plus(AUTHORITY_LIFETIME), authority.key());
+        return new KeyAndCertificates(authority.key(), List.of(extended));
+    }
+
+    /** Returns a certificate for the same names and key, with a full lifetime. */
+    static X509Certificate extended(X509Certificate old, KeyAndCertificates by, Instant now) {
+        return copy(old, now.minus(BEFORE), now.plus(LIFETIME), by.key());
+    }
+
+    private static X509Certificate copy(X509Certificate old, Instant start, Instant end, PrivateKey signer) {
+        try {
+            var draft = new JcaX509v3CertificateBuilder(
+                    old.getIssuerX500Principal(),
+                    serial(),
+                    Date.from(start),
+                    Date.from(end),
+                    old.getSubjectX500Principal(),
+                    old.getPublicKey());
+            Extensions extensions = new JcaX509CertificateHolder(old).getExtensions();
+            for (var id : extensions.getExtensionOIDs()) {
+                draft.addExtension(extensions.getExtension(id));
+            }
+            return sign(draft, signer);
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new IllegalStateException("can't extend a certificate", e);
+        }
+    }
+
+    private static BigInteger serial() {
+        return new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
+    }
+
+    private static X509Certificate sign(X509v3CertificateBuilder draft, PrivateKey signer)
+            throws GeneralSecurityException, OperatorCreationException {
+        var signature = new JcaContentSignerBuilder("SHA256withECDSA").build(signer);
+        return new JcaX509CertificateConverter().getCertificate(draft.build(signature));
+    }
+
     private interface Content {
         void addTo(X509v3CertificateBuilder draft) throws IOException;
     }
@@ -89,7 +140,7 @@ final class Certificates {
             Optional<X509Certificate> signer = by.map(each -> each.chain().getFirst());
             var draft = new JcaX509v3CertificateBuilder(
                     signer.map(X509Certificate::getSubjectX500Principal).orElse(name),
-                    new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS),
+                    serial(),
                     Date.from(now.minus(BEFORE)),
                     Date.from(end),
                     name,
@@ -103,9 +154,7 @@ final class Certificates {
             draft.addExtension(
                     Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(pair.getPublic()));
             content.addTo(draft);
-            var signature = new JcaContentSignerBuilder("SHA256withECDSA")
-                    .build(by.map(KeyAndCertificates::key).orElse(pair.getPrivate()));
-            var certificate = new JcaX509CertificateConverter().getCertificate(draft.build(signature));
+            var certificate = sign(draft, by.map(KeyAndCertificates::key).orElse(pair.getPrivate()));
             return new KeyAndCertificates(pair.getPrivate(), List.of(certificate));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new IllegalStateException("can't make a certificate", e);

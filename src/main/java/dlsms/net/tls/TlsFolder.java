@@ -8,6 +8,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,15 @@ public final class TlsFolder {
         /** Returns the earliest expiry time of this node's certificates. */
         public Instant end() {
             return node.end().isBefore(callers.end()) ? node.end() : callers.end();
+        }
+
+        /** Returns when the authority of this node's certificate expires, or empty if it isn't among the trusted. */
+        public Optional<Instant> authorityEnd() {
+            var issuer = node.chain().getLast().getIssuerX500Principal();
+            return authorities.stream()
+                    .filter(each -> each.getSubjectX500Principal().equals(issuer))
+                    .map(each -> each.getNotAfter().toInstant())
+                    .max(Instant::compareTo);
         }
 
         /** Returns the name of the file whose certificate expires first. */

@@ -9,6 +9,7 @@ import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
 import { refreshAttention } from './attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
+import { healthNotice, refreshHealth } from './cluster/health.js';
 import {
   attempt, branchName, choose, close, desk, drawWith, enter, isStaff, looked, may, show, signedOut,
 } from './desk.js';
@@ -114,6 +115,7 @@ async function turn() {
   refreshAttention();
   refreshSteps();
   refreshCapacity();
+  refreshHealth();
 }
 
 drawWith(() => {
@@ -229,6 +231,7 @@ const work = () => html`
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>`
     : hasFailedWith(desk.problem) ? nothing : problem()}
     ${capacityNotice()}
+    ${shown === 'cluster' ? nothing : healthNotice()}
     ${['start', 'today', 'seats', 'hours'].includes(shown) ? zoneNotice() : nothing}
     ${entryTabs()}
     ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}

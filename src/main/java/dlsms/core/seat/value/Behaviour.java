@@ -248,6 +248,8 @@ public enum Behaviour {
     SECOND_FACTORS(Level.FOUR),
     /** The audit log shows the library's terms of use and links. */
     AUDITED_LIBRARY_DETAILS(Level.FOUR),
+    /** A node keeps the result of the daily health checks in its data folder. */
+    HEALTH_FILE(Level.FOUR),
     /** Areas and seats can have a picture and descriptions. */
     PICTURES(Level.FOUR);
 

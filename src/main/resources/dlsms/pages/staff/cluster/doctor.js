@@ -5,6 +5,7 @@ import { ask } from '../../api.js';
 import { clock, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { look, show } from '../desk.js';
+import { health, translated } from './health.js';
 
 /** @typedef {import('../desk.js').Schemas['Finding']} Finding */
 
@@ -22,6 +23,7 @@ export const diagnose = () => look(async () => {
   show();
   try {
     state.findings = (await ask('/v1/cluster/diagnosis', { millisMax })).findings;
+    health.findings = state.findings;
     state.time = clock(libraryNow());
   } finally {
     state.isRunning = false;
@@ -30,9 +32,6 @@ export const diagnose = () => look(async () => {
 
 /** @param {Finding} finding */
 const rank = (finding) => Object.keys(marks).indexOf(finding.severity);
-
-/** @param {string} word a topic or a severity */
-const translated = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
 
 export function diagnosis() {
   const sorted = [...state.findings].sort((one, other) => rank(one) - rank(other));

@@ -1,0 +1,117 @@
+package dlsms.feature.doctor;
+
+import dlsms.wire.raft.HealthRecord;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Diagnoses the cluster once a day and emails new findings to the operator. Of the nodes that answer, the one whose
+ * name sorts first does this, so no leader is needed. One thread calls {@link #runIfDue} at each {@link #INTERVAL}.
+ */
+public final class DailyChecks {
+
+    public static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private static final Duration WHILE_HEALTHY = Duration.ofDays(1);
+    private static final Duration WHILE_UNHEALTHY = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(DailyChecks.class);
+
+    private final String self;
+    private final Cluster cluster;
+    private final HealthHistory history;
+    private final HealthFile file;
+    private final Optional<Operator> operator;
+    private boolean hasRun;
+    private boolean isConfirming;
+    private boolean hasUnsent;
+
+    /** The cluster as this node sees it. The methods block. */
+    public interface Cluster {
+
+        Diagnosis diagnose();
+
+        /** Returns the records of the other members that answer, by name. */
+        SortedMap<String, HealthRecord> peerRecords();
+
+        boolean isMember();
+
+        /** Returns whether the cluster's level allows the file in the data folder. */
+        boolean allowsFile();
+    }
+
+    /** The recipient of the findings. */
+    public interface Operator {
+
+        /** Sends an email, and returns the error if the mail server didn't accept it. */
+        Optional<String> email(String subject, List<String> paragraphs);
+    }
+
+    public DailyChecks(
+            String self, Cluster cluster, HealthHistory history, Path data, Optional<Operator> operator, Instant now) {
+        this.self = self;
+        this.cluster = cluster;
+        this.history = history;
+        this.file = new HealthFile(data);
+        this.operator = operator;
+        history.merge(file.read(), now);
+    }
+
+    public void runIfDue(Instant now) {
+        SortedMap<String, HealthRecord> peers = cluster.peerRecords();
+        peers.values().forEach(record -> history.merge(record, now));
+        if (!cluster.isMember() || !peers.headMap(self).isEmpty()) {
+            // The next turn of this node begins with a diagnosis, because another node has then failed.
+            hasRun = false;
+            isConfirming = false;
+        } else if (isDue(now)) {
+            run(now);
+        }
+        if (cluster.allowsFile()) {
+            file.writeIfChanged(history.current());
+        }
+    }
+
+    private boolean isDue(Instant now) {
+        boolean hasProblem = history.latest().getFindingsList().stream()
+                .anyMatch(each -> each.getSeverity().equals(DoctorMessages.word(Finding.Severity.PROBLEM)));
+        Duration pause = hasProblem || hasUnsent ? WHILE_UNHEALTHY : WHILE_HEALTHY;
+        return !hasRun || isConfirming || history.scheduledAge(now).compareTo(pause) >= 0;
+    }
+
+    private void run(Instant now) {
+        Diagnosis diagnosis = cluster.diagnose();
+        if (Thread.currentThread().isInterrupted()) {
+            return; // this node is stopping, which makes checks fail
+        }
+        var found = new NewFindings(diagnosis, history.current().getReportedList());
+        hasRun = true;
+        // A new finding is checked again at the next call, because a node may only be restarting.
+        isConfirming = !isConfirming && !found.lines().isEmpty();
+        if (isConfirming) {
+            return;
+        }
+        history.diagnosed(diagnosis, now);
+        SortedSet<String> reported = found.remaining();
+        hasUnsent = false;
+        if (!found.lines().isEmpty() && operator.isPresent()) {
+            Optional<String> failure = operator.get().email(found.subject(), found.text(self));
+            hasUnsent = failure.isPresent();
+            failure.ifPresentOrElse(
+                    why -> LOG.warn("event=operator-email-failed why=\"{}\"", why),
+                    () -> reported.addAll(found.currentKeys()));
+        }
+        history.reported(reported, now);
+        LOG.info(
+                "event=health-checked findings={} new={}",
+                found.currentKeys().size(),
+                found.lines().size());
+    }
+}

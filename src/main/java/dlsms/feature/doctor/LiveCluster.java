@@ -1,0 +1,51 @@
+package dlsms.feature.doctor;
+
+import dlsms.core.seat.value.Behaviour;
+import dlsms.engine.node.NodeView;
+import dlsms.service.Gateway;
+import dlsms.wire.raft.HealthRecord;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects the daily checks to a running node and its peers. */
+public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implements DailyChecks.Cluster {
+
+    /** Reads another node's {@link HealthHistory}. */
+    public interface Peers {
+
+        /** The result is empty if the peer's release has none. The future fails if the peer doesn't answer. */
+        CompletableFuture<Optional<HealthRecord>> readHealth(String peer, Duration timeout);
+    }
+
+    @Override
+    public Diagnosis diagnose() {
+        return doctor.start().get();
+    }
+
+    @Override
+    public SortedMap<String, HealthRecord> peerRecords() {
+        NodeView view = gateway.node().view();
+        var answers = new TreeMap<String, CompletableFuture<Optional<HealthRecord>>>();
+        view.members().members().stream()
+                .filter(member -> !member.id().equals(view.self()))
+                .forEach(member -> answers.put(member.id(), peers.readHealth(member.id(), Check.WAIT_MAX)));
+        var records = new TreeMap<String, HealthRecord>();
+        answers.forEach((peer, answer) ->
+                answer.exceptionally(silent -> Optional.empty()).join().ifPresent(each -> records.put(peer, each)));
+        return records;
+    }
+
+    @Override
+    public boolean isMember() {
+        NodeView view = gateway.node().view();
+        return view.members().members().stream().anyMatch(member -> member.id().equals(view.self()));
+    }
+
+    @Override
+    public boolean allowsFile() {
+        return gateway.has(Behaviour.HEALTH_FILE);
+    }
+}

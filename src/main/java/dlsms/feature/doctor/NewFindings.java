@@ -1,0 +1,75 @@
+package dlsms.feature.doctor;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compares the problems and warnings of a diagnosis with those that the operator has been told, and words the email. */
+record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
+
+    private static final Pattern CLAUSE_END = Pattern.compile("[.:] ");
+    private static final Pattern DATE_OR_NUMBER = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)|\\d+");
+
+    List<Diagnosis.Line> lines() {
+        return needingAttention()
+                .filter(line -> !keys(line).allMatch(reported::contains))
+                .toList();
+    }
+
+    /** Returns the reported keys that still apply. Nothing is known of a silent node, so its keys stay. */
+    SortedSet<String> remaining() {
+        SortedSet<String> current = currentKeys();
+        List<String> silent = diagnosis.lines().stream()
+                .filter(line -> line.finding().equals(Doctor.SILENT))
+                .flatMap(line -> line.nodes().stream())
+                .toList();
+        var keys = new TreeSet<>(reported);
+        keys.removeIf(key -> !current.contains(key) && silent.stream().noneMatch(node -> key.startsWith(node + " ")));
+        return keys;
+    }
+
+    SortedSet<String> currentKeys() {
+        return new TreeSet<>(needingAttention().flatMap(NewFindings::keys).toList());
+    }
+
+    private Stream<Diagnosis.Line> needingAttention() {
+        return diagnosis.lines().stream()
+                .filter(line -> line.finding().severity().compareTo(Finding.Severity.WARNING) <= 0);
+    }
+
+    /** Identifies a finding on each node. Measurements and quoted reasons vary, so they are left out. */
+    private static Stream<String> keys(Diagnosis.Line line) {
+        Finding finding = line.finding();
+        String clause =
+                DATE_OR_NUMBER.matcher(CLAUSE_END.split(finding.text(), 2)[0]).replaceAll("$1");
+        return (line.nodes().isEmpty() ? Stream.of("") : line.nodes().stream())
+                .map(node -> node + " " + finding.topic() + " " + finding.severity() + " " + clause);
+    }
+
+    String subject() {
+        boolean hasProblem = lines().stream().anyMatch(line -> line.finding().severity() == Finding.Severity.PROBLEM);
+        List<String> topics = lines().stream()
+                .map(line -> DoctorMessages.word(line.finding().topic()))
+                .distinct()
+                .toList();
+        return "DL-SMS " + (hasProblem ? "problem" : "warning") + ": " + String.join(", ", topics);
+    }
+
+    /** Returns the paragraphs of the email. */
+    List<String> text(String sender) {
+        var text = new ArrayList<String>();
+        for (Diagnosis.Line line : lines()) {
+            Finding finding = line.finding();
+            text.add(
+                    "\n" + finding.severity() + (line.nodes().isEmpty() ? "" : " on " + String.join(", ", line.nodes()))
+                            + ": " + finding.text().replaceAll("\\p{Cc}", " ") + "\nSee "
+                            + finding.topic().manual());
+        }
+        text.add("\nThe node " + sender + " sends each finding once. 'dlsms doctor' shows all current findings.");
+        return text;
+    }
+}

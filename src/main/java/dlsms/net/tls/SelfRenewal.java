@@ -1,0 +1,92 @@
+package dlsms.net.tls;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Renews a node's certificate from {@code dlsms certs}, if the authority's key is in the node's TLS folder. */
+public final class SelfRenewal {
+
+    private static final Duration RENEWED_BEFORE = Duration.ofDays(90);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SelfRenewal.class);
+
+    private final Path folder;
+    private Instant lastAttempt = Instant.EPOCH;
+    private Duration pause = Duration.ZERO;
+
+    public SelfRenewal(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns whether {@code dlsms certs} has issued the certificate. */
+    public static boolean isOwn(KeyAndCertificates node) {
+        return CertificateNames.node(node.chain().getFirst()).isPresent();
+    }
+
+    public boolean hasKey() {
+        return Files.exists(folder.resolve(Authority.KEY));
+    }
+
+    /** Returns why the files in the folder don't allow a renewal. */
+    public Optional<String> obstacle() {
+        Path authority = folder.resolve(TlsFolder.AUTHORITY);
+        Path certificate = folder.resolve(TlsFolder.CERTIFICATE);
+        try {
+            var signer = KeyAndCertificates.read(authority, folder.resolve(Authority.KEY));
+            Pem.certificates(certificate)
+                    .getFirst()
+                    .verify(signer.chain().getFirst().getPublicKey());
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        } catch (GeneralSecurityException e) {
+            return Optional.of(authority + " has not signed " + certificate);
+        }
+        return Files.isWritable(folder) ? Optional.empty() : Optional.of("the node may not write in " + folder);
+    }
+
+    /** Renews the certificate if it expires soon. Called periodically by one thread. */
+    public void renewIfDue(Instant now) {
+        if (Duration.between(lastAttempt, now).abs().compareTo(pause) < 0 || !hasKey()) {
+            return;
+        }
+        Optional<String> failure;
+        try {
+            failure = renew(now);
+        } catch (IOException | IllegalArgumentException e) {
+            failure = Optional.of(e.toString());
+        }
+        failure.ifPresent(why -> LOG.error("event=certificate-not-extended folder={} why=\"{}\"", folder, why));
+        lastAttempt = now;
+        pause = failure.isPresent() ? RETRY_INTERVAL : INTERVAL;
+    }
+
+    private Optional<String> renew(Instant now) throws IOException {
+        Path file = folder.resolve(TlsFolder.CERTIFICATE);
+        X509Certificate certificate = Pem.certificates(file).getFirst();
+        if (CertificateNames.node(certificate).isEmpty() || !isDue(certificate, now)) {
+            return Optional.empty();
+        }
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isEmpty()) {
+            Authority.existing(folder, now).extend(file, now);
+            LOG.info("event=certificate-extended folder={}", folder);
+        }
+        return obstacle;
+    }
+
+    /** A certificate that isn't valid yet was renewed while the clock was wrong. */
+    private static boolean isDue(X509Certificate certificate, Instant now) {
+        return certificate.getNotAfter().toInstant().isBefore(now.plus(RENEWED_BEFORE))
+                || certificate.getNotBefore().toInstant().isAfter(now);
+    }
+}

@@ -1,0 +1,32 @@
+/** Shows the problems of the latest health checks on every page, to those who may operate the cluster. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say } from '../../words.js';
+import { glance, may } from '../desk.js';
+
+/** @typedef {import('../desk.js').Schemas['Finding']} Finding */
+
+const everyMillis = 300_000;
+
+export const health = { findings: /** @type {Finding[]} */ ([]), askedAt: 0 };
+
+/** @param {string} word a topic or a severity */
+export const translated = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
+
+export function refreshHealth() {
+  if (may('operate') && Date.now() - health.askedAt >= everyMillis) {
+    health.askedAt = Date.now();
+    glance(async () => { health.findings = (await ask('/v1/cluster/diagnosis?latest=true')).findings; });
+  }
+}
+
+export function healthNotice() {
+  const problems = may('operate') ? health.findings.filter((each) => each.severity === 'problem') : [];
+  const topics = [...new Set(problems.map((each) => translated(each.topic)))];
+  return topics.length ? html`<p class="health no-print">
+    ${say('doctor.notice', { topics: topics.join(', ') })} <a href="#cluster">${say('doctor.details')}</a></p>`
+    : nothing;
+}
+
+setInterval(() => !document.hidden && refreshHealth(), everyMillis / 5);

@@ -1,0 +1,173 @@
+package dlsms.feature.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.wire.raft.HealthRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the daily checks of three nodes with a simulated clock, network and mail server. */
+class DailyChecksTest {
+
+    private static final List<String> NAMES = List.of("n1", "n2", "n3");
+    private static final Duration TWO_DAYS = Duration.ofDays(2);
+    private static final Duration MOMENT = Duration.ofMinutes(5);
+
+    @TempDir
+    private Path folder;
+
+    private final SortedMap<String, Node> running = new TreeMap<>();
+    private final SortedMap<String, Long> freeBytes = new TreeMap<>();
+    private final List<String> emails = new ArrayList<>();
+    private Optional<String> mailFailure = Optional.empty();
+    private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+    private int diagnoses;
+
+    @BeforeEach
+    void startAll() throws IOException {
+        for (String name : NAMES) {
+            start(name);
+        }
+        pass(MOMENT);
+    }
+
+    @Test
+    void aHealthyClusterIsDiagnosedOnceADayAndSendsNothing() {
+        pass(TWO_DAYS);
+        assertThat(diagnoses).isEqualTo(3);
+        assertThat(emails).isEmpty();
+    }
+
+    @Test
+    void aFindingIsSentOnceAlthoughItsFigureChangesAndAgainWhenItReturns() {
+        freeBytes.put("n2", 900L << 20);
+        pass(TWO_DAYS);
+        freeBytes.put("n2", 80L << 20);
+        pass(TWO_DAYS);
+        assertThat(emails).singleElement().asString().contains("DL-SMS problem: disk", "PROBLEM on n2: Only 900 MiB");
+        assertThat(running.get("n3").history.latest().toString()).contains("Only 80 MiB");
+
+        freeBytes.clear();
+        pass(Duration.ofHours(1).plus(MOMENT));
+        assertThat(running.get("n3").history.latest().toString()).doesNotContain("problem");
+        freeBytes.put("n2", 80L << 20);
+        pass(TWO_DAYS);
+        assertThat(emails).hasSize(2);
+    }
+
+    @Test
+    void neitherRestartsNorAnotherSenderRepeatAFinding() throws IOException {
+        NAMES.forEach(name -> freeBytes.put(name, 0L));
+        pass(TWO_DAYS);
+        running.clear();
+        startAll();
+        assertThat(emails).hasSize(1);
+
+        running.remove("n1");
+        pass(MOMENT);
+        start("n1");
+        pass(TWO_DAYS);
+        assertThat(emails).hasSize(2);
+        assertThat(emails.getLast()).contains("on n1: The node doesn't answer").doesNotContain("MiB");
+    }
+
+    @Test
+    void aRestartIsNotReported() throws IOException {
+        running.remove("n1");
+        pass(DailyChecks.INTERVAL);
+        start("n1");
+        pass(TWO_DAYS);
+        assertThat(emails).isEmpty();
+    }
+
+    @Test
+    void aRefusedEmailIsSentLater() {
+        mailFailure = Optional.of("the server is down");
+        freeBytes.put("n3", 0L);
+        pass(TWO_DAYS);
+        mailFailure = Optional.empty();
+        pass(Duration.ofHours(1).plus(MOMENT));
+        assertThat(emails).hasSize(1);
+    }
+
+    @Test
+    void aClockThatWasAheadDoesNotSuspendTheChecks() {
+        now = now.plus(Duration.ofDays(900));
+        pass(MOMENT);
+        now = now.minus(Duration.ofDays(900));
+        freeBytes.put("n3", 0L);
+        pass(MOMENT);
+        assertThat(emails).hasSize(1);
+        assertThat(running.get("n3").history.latest().toString()).contains("Only 0 MiB");
+    }
+
+    private void start(String name) throws IOException {
+        running.put(name, new Node(name, Files.createDirectories(folder.resolve(name))));
+    }
+
+    private void pass(Duration time) {
+        for (long round = 0; round < time.dividedBy(DailyChecks.INTERVAL); round++) {
+            now = now.plus(DailyChecks.INTERVAL);
+            running.values().forEach(node -> node.checks.runIfDue(now));
+        }
+    }
+
+    private Optional<String> email(String subject, List<String> paragraphs) {
+        if (mailFailure.isEmpty()) {
+            emails.add(subject + paragraphs);
+        }
+        return mailFailure;
+    }
+
+    private final class Node implements DailyChecks.Cluster {
+
+        private final String name;
+        private final HealthHistory history = new HealthHistory();
+        private final DailyChecks checks;
+
+        Node(String name, Path data) {
+            this.name = name;
+            this.checks = new DailyChecks(name, this, history, data, Optional.of(DailyChecksTest.this::email), now);
+        }
+
+        @Override
+        public Diagnosis diagnose() {
+            diagnoses += 1;
+            var byNode = new TreeMap<String, List<Finding>>();
+            for (String each : NAMES) {
+                Finding disk = NodeFindings.disk("well", freeBytes.getOrDefault(each, 1L << 40));
+                byNode.put(each, List.of(running.containsKey(each) ? disk : Doctor.SILENT));
+            }
+            return Diagnosis.of(List.of(Topic.BACKUPS.ok("There is a backup.")), byNode);
+        }
+
+        @Override
+        public SortedMap<String, HealthRecord> peerRecords() {
+            var records = new TreeMap<String, HealthRecord>();
+            running.forEach((peer, node) -> records.put(peer, node.history.current()));
+            records.remove(name);
+            return records;
+        }
+
+        @Override
+        public boolean isMember() {
+            return true;
+        }
+
+        @Override
+        public boolean allowsFile() {
+            return true;
+        }
+    }
+}

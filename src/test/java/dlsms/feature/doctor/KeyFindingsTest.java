@@ -1,0 +1,45 @@
+package dlsms.feature.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.IssuedKey;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Checks the warnings about keys of programs and devices. */
+class KeyFindingsTest {
+
+    private static final Instant START = Instant.parse("2027-01-01T12:00:00Z");
+
+    @Test
+    void aKeyIsReportedAMonthAheadAndIsAProblemInItsLastWeek() {
+        assertThat(onDay(330, key(0, 365)).severity()).isEqualTo(Finding.Severity.OK);
+        assertThat(onDay(340, key(0, 365)).severity()).isEqualTo(Finding.Severity.WARNING);
+        assertThat(onDay(360, key(0, 365)).severity()).isEqualTo(Finding.Severity.PROBLEM);
+        assertThat(onDay(360, key(0, 365)).text()).startsWith("Keys expire on 2028-01-01: api:Door.");
+    }
+
+    @Test
+    void replacedAndShortLivedKeysAreNotReported() {
+        assertThat(onDay(360, key(0, 365), key(350, 715)).severity()).isEqualTo(Finding.Severity.OK);
+        assertThat(onDay(1, key(0, 7)).severity()).isEqualTo(Finding.Severity.OK);
+    }
+
+    private static Finding onDay(int days, IssuedKey... keys) {
+        return KeyFindings.of(new TreeMap<>(Map.of("api:Door", List.of(keys))), day(days))
+                .getFirst();
+    }
+
+    private static IssuedKey key(int created, int until) {
+        return new IssuedKey(IssuedKey.API, new UserId(1), day(created), day(until));
+    }
+
+    private static Instant day(int days) {
+        return START.plus(Duration.ofDays(days));
+    }
+}

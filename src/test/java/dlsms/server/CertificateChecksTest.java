@@ -1,0 +1,54 @@
+package dlsms.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.feature.doctor.Finding;
+import dlsms.net.tls.Authority;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks when operators hear of a certificate that doesn't renew itself, and what they are told to run. */
+class CertificateChecksTest {
+
+    private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+
+    private ServerConfig config;
+
+    @BeforeEach
+    void issue(@TempDir Path folder) throws IOException {
+        Path keys = Authority.in(folder, START).issue("n1", List.of("10.0.0.1"), START);
+        config = ServerConfig.read(
+                Map.of(NodeOption.ID, "n1", NodeOption.DATA, "target", NodeOption.TLS, keys.toString()), Map.of());
+    }
+
+    @Test
+    void aClusterIsToldTheCommandTwoMonthsAhead() {
+        assertThat(findings(false, 330)).isEmpty();
+        assertThat(findings(false, 340)).singleElement().asString().matches("WARNING.*renew-certificates tls.*");
+        assertThat(findings(false, 370)).singleElement().asString().matches("PROBLEM.*renew-certificates tls.*");
+    }
+
+    @Test
+    void aSingleServerIsToldAtOnceToProvideTheKey() {
+        assertThat(findings(true, 0)).singleElement().asString().matches("WARNING.*install .* tls/ca.key.*");
+    }
+
+    @Test
+    void theAuthorityIsCheckedToo() {
+        assertThat(findings(false, 3_600)).anyMatch(each -> each.matches("WARNING.*ca.crt expires.*"));
+    }
+
+    private List<String> findings(boolean isAlone, int day) {
+        return CertificateChecks.run(config, isAlone, START.plus(Duration.ofDays(day))).stream()
+                .filter(each -> each.severity() != Finding.Severity.OK)
+                .map(each -> each.severity() + " " + each.text())
+                .toList();
+    }
+}
