@@ -50,7 +50,12 @@ prepare_years() { # where the guide's block for email runs
   await "a student is created" create_student
 }
 
-create_student() { token=$(on lib1 'cat /var/lib/dlsms/operator-token') call POST /v1/users "{$student,\"name\":\"Y\"}"; }
+# Nobody can register in a strict installation, and a created account is staff at first.
+create_student() {
+  token=$(on lib1 'cat /var/lib/dlsms/operator-token')
+  call POST /v1/users "{$student,\"name\":\"Y\"}" || true # an earlier attempt may have created it
+  call PATCH /v1/users/student:Y1 '{"role":"STUDENT"}'
+}
 
 move_servers_to() { # day
   local machine
@@ -153,7 +158,7 @@ check_years_of_compose() {
   start_mail_server 192.0.2.1 nsenter -t "$engine_pid" --net --pid
   follow email "$use_mail_server"
   await_healthy
-  call "$(compose exec -T n1 cat /data/operator-token)" /v1/users "{$student,\"name\":\"Y\"}" >/dev/null
+  student='"student_id":"S1","password":"a good password"' # from create_keys
   check_day_of_compose 100
   renew_front_when_told 385 1
   check_day_of_compose 400

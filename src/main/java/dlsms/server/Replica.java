@@ -97,8 +97,7 @@ final class Replica {
 
     /** Opens the peer port and returns its address. Returns empty if the cluster has never had more than one node. */
     Optional<HostPort> openPeerPort(ServerServiceDefinition probe, Doctor doctor) {
-        var service = new PeerService(
-                        transport, links, node, io, doctor::encodedNodeFindings, doctor.history()::current)
+        var service = new PeerService(transport, links, node, io, doctor::encodedNodeFindings, doctor::encodedHealth)
                 .with(probe);
         Optional<HostPort> address = config.peerAddress(membersAtStart);
         address.ifPresent(each -> Ports.start(

@@ -10,11 +10,11 @@ import dlsms.wire.raft.CountAttemptRequest;
 import dlsms.wire.raft.CountAttemptResponse;
 import dlsms.wire.raft.DiagnoseRequest;
 import dlsms.wire.raft.DiagnoseResponse;
-import dlsms.wire.raft.HealthRecord;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
 import dlsms.wire.raft.ReadHealthRequest;
+import dlsms.wire.raft.ReadHealthResponse;
 import dlsms.wire.raft.TimeoutNowRequest;
 import dlsms.wire.raft.VoteRequest;
 import dlsms.wire.raft.VoteResponse;
@@ -115,13 +115,13 @@ final class PeerLink {
                 answer.thenApply(response -> response.getDiagnosis().toByteArray()));
     }
 
-    CompletableFuture<Optional<HealthRecord>> readHealth(Duration timeout) {
-        var answer = new CompletableFuture<HealthRecord>();
+    CompletableFuture<Optional<byte[]>> readHealth(Duration timeout) {
+        var answer = new CompletableFuture<ReadHealthResponse>();
         stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new OneAnswer<>(answer));
-        return ifImplemented(answer);
+        return ifImplemented(answer.thenApply(response -> response.getRecord().toByteArray()));
     }
 
-    private static <A> CompletableFuture<Optional<A>> ifImplemented(CompletableFuture<A> answer) {
+    private static CompletableFuture<Optional<byte[]>> ifImplemented(CompletableFuture<byte[]> answer) {
         return answer.thenApply(Optional::of)
                 .exceptionallyCompose(error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED
                         ? CompletableFuture.completedFuture(Optional.empty())

@@ -10,7 +10,6 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.CountAttemptRequest;
-import dlsms.wire.raft.HealthRecord;
 import dlsms.wire.raft.TimeoutNowRequest;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
@@ -167,7 +166,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /** Asks a peer for its record of the daily health checks. The result is empty if its release has none. */
-    public CompletableFuture<Optional<HealthRecord>> readHealth(String peer, Duration timeout) {
+    public CompletableFuture<Optional<byte[]>> readHealth(String peer, Duration timeout) {
         return Optional.ofNullable(links.get(new NodeId(peer)))
                 .map(link -> link.peer.readHealth(timeout))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));

@@ -12,13 +12,13 @@ import dlsms.wire.raft.DiagnoseRequest;
 import dlsms.wire.raft.DiagnoseResponse;
 import dlsms.wire.raft.ForwardRequest;
 import dlsms.wire.raft.ForwardResponse;
-import dlsms.wire.raft.HealthRecord;
 import dlsms.wire.raft.HelloRequest;
 import dlsms.wire.raft.HelloResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
 import dlsms.wire.raft.ReadHealthRequest;
+import dlsms.wire.raft.ReadHealthResponse;
 import dlsms.wire.raft.SnapshotRequest;
 import dlsms.wire.raft.SnapshotResponse;
 import dlsms.wire.raft.StateReport;
@@ -52,7 +52,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     private final Node node;
     private final IoLoop io;
     private final Supplier<CompletableFuture<byte[]>> diagnosis;
-    private final Supplier<HealthRecord> health;
+    private final Supplier<byte[]> health;
 
     /** Creates the service of a node without daily health checks. */
     public PeerService(
@@ -61,7 +61,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             Node node,
             IoLoop io,
             Supplier<CompletableFuture<byte[]>> diagnosis) {
-        this(settings, links, node, io, diagnosis, HealthRecord::getDefaultInstance);
+        this(settings, links, node, io, diagnosis, () -> new byte[0]);
     }
 
     /** @param diagnosis starts this node's health checks, without blocking */
@@ -71,7 +71,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             Node node,
             IoLoop io,
             Supplier<CompletableFuture<byte[]>> diagnosis,
-            Supplier<HealthRecord> health) {
+            Supplier<byte[]> health) {
         this.health = health;
         this.settings = settings;
         this.links = links;
@@ -201,8 +201,10 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     }
 
     @Override
-    public void readHealth(ReadHealthRequest request, StreamObserver<HealthRecord> response) {
-        response.onNext(health.get());
+    public void readHealth(ReadHealthRequest request, StreamObserver<ReadHealthResponse> response) {
+        response.onNext(ReadHealthResponse.newBuilder()
+                .setRecord(ByteString.copyFrom(health.get()))
+                .build());
         response.onCompleted();
     }
 

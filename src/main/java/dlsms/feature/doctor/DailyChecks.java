@@ -1,6 +1,5 @@
 package dlsms.feature.doctor;
 
-import dlsms.wire.raft.HealthRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +38,7 @@ public final class DailyChecks {
         Diagnosis diagnose();
 
         /** Returns the records of the other members that answer, by name. */
-        SortedMap<String, HealthRecord> peerRecords();
+        SortedMap<String, Health> peerRecords();
 
         boolean isMember();
 
@@ -65,7 +64,7 @@ public final class DailyChecks {
     }
 
     public void runIfDue(Instant now) {
-        SortedMap<String, HealthRecord> peers = cluster.peerRecords();
+        SortedMap<String, Health> peers = cluster.peerRecords();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !peers.headMap(self).isEmpty()) {
             // The next turn of this node begins with a diagnosis, because another node has then failed.
@@ -80,10 +79,8 @@ public final class DailyChecks {
     }
 
     private boolean isDue(Instant now) {
-        boolean hasProblem = history.latest().getFindingsList().stream()
-                .anyMatch(each -> each.getSeverity().equals(DoctorMessages.word(Finding.Severity.PROBLEM)));
-        Duration pause = hasProblem || hasUnsent ? WHILE_UNHEALTHY : WHILE_HEALTHY;
-        return !hasRun || isConfirming || history.scheduledAge(now).compareTo(pause) >= 0;
+        Duration pause = history.current().hasProblem() || hasUnsent ? WHILE_UNHEALTHY : WHILE_HEALTHY;
+        return !hasRun || isConfirming || history.current().scheduledAge(now).compareTo(pause) >= 0;
     }
 
     private void run(Instant now) {
@@ -91,7 +88,7 @@ public final class DailyChecks {
         if (Thread.currentThread().isInterrupted()) {
             return; // this node is stopping, which makes checks fail
         }
-        var found = new NewFindings(diagnosis, history.current().getReportedList());
+        var found = new NewFindings(diagnosis, history.current().reported());
         hasRun = true;
         // A new finding is checked again at the next call, because a node may only be restarting.
         isConfirming = !isConfirming && !found.lines().isEmpty();

@@ -45,6 +45,15 @@ public final class Doctor {
         return history;
     }
 
+    /** Returns what this node knows of the daily checks, for a peer. */
+    public byte[] encodedHealth() {
+        return DoctorMessages.encodeHealth(history.current());
+    }
+
+    CompletableFuture<Result<Diagnosis>> latest() {
+        return CompletableFuture.completedFuture(Result.ok(history.current().diagnosis()));
+    }
+
     /** Diagnoses the cluster for a caller. The result also replaces the one that staff see on their pages. */
     CompletableFuture<Result<Diagnosis>> diagnose() {
         Supplier<Diagnosis> running = start();

@@ -1,6 +1,8 @@
 package dlsms.feature.doctor;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dlsms.wire.raft.HealthRecord;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -26,16 +28,51 @@ final class DoctorMessages {
 
     /** Decodes a peer's findings. Those with a topic or severity of a later release are kept under a general one. */
     static List<Finding> decode(byte[] encoded) {
+        return decodeDiagnosis(encoded).lines().stream()
+                .map(Diagnosis.Line::finding)
+                .toList();
+    }
+
+    static byte[] encodeHealth(Health health) {
+        return HealthRecord.newBuilder()
+                .setDiagnosis(diagnosis(health.diagnosis()).toByteString())
+                .setDiagnosedMillis(health.diagnosed().toEpochMilli())
+                .addAllReported(health.reported())
+                .setScheduledMillis(health.scheduled().toEpochMilli())
+                .build()
+                .toByteArray();
+    }
+
+    /** @throws IllegalArgumentException if the bytes are damaged */
+    static Health decodeHealth(byte[] encoded) {
         try {
-            return dlsms.wire.v1.Diagnosis.parseFrom(encoded).getFindingsList().stream()
-                    .map(each -> new Finding(
-                            constant(each.getTopic(), Topic.NODES),
-                            constant(each.getSeverity(), Finding.Severity.WARNING),
-                            each.getText()))
-                    .toList();
+            HealthRecord record = HealthRecord.parseFrom(encoded);
+            return new Health(
+                    decodeDiagnosis(record.getDiagnosis().toByteArray()),
+                    Instant.ofEpochMilli(record.getDiagnosedMillis()),
+                    List.copyOf(record.getReportedList()),
+                    Instant.ofEpochMilli(record.getScheduledMillis()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    private static Diagnosis decodeDiagnosis(byte[] encoded) {
+        try {
+            return new Diagnosis(dlsms.wire.v1.Diagnosis.parseFrom(encoded).getFindingsList().stream()
+                    .map(DoctorMessages::line)
+                    .toList());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private static Diagnosis.Line line(dlsms.wire.v1.Finding message) {
+        var finding = new Finding(
+                constant(message.getTopic(), Topic.NODES),
+                constant(message.getSeverity(), Finding.Severity.WARNING),
+                message.getText());
+        return new Diagnosis.Line(finding, List.copyOf(message.getNodesList()));
     }
 
     private static dlsms.wire.v1.Finding.Builder finding(Finding finding) {

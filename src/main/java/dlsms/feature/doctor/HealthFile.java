@@ -1,6 +1,5 @@
 package dlsms.feature.doctor;
 
-import dlsms.wire.raft.HealthRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,44 +7,44 @@ import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the {@link HealthHistory} across restarts. Losing the file only repeats an email, so errors aren't fatal. */
+/** Keeps the {@link Health} across restarts. Losing the file only repeats an email, so errors aren't fatal. */
 final class HealthFile {
 
     private static final String NAME = "health";
     private static final Logger LOG = LoggerFactory.getLogger(HealthFile.class);
 
     private final Path file;
-    private HealthRecord written = HealthRecord.getDefaultInstance();
+    private Health written = Health.UNKNOWN;
 
     HealthFile(Path dataFolder) {
         this.file = dataFolder.resolve(NAME);
     }
 
-    HealthRecord read() {
+    Health read() {
         try {
             if (Files.exists(file)) {
-                written = HealthRecord.parseFrom(Files.readAllBytes(file));
+                written = DoctorMessages.decodeHealth(Files.readAllBytes(file));
             }
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             failed(e);
         }
         return written;
     }
 
-    void writeIfChanged(HealthRecord record) {
+    void writeIfChanged(Health record) {
         if (record.equals(written)) {
             return;
         }
         written = record;
         try {
-            Path fresh = Files.write(file.resolveSibling(NAME + ".new"), record.toByteArray());
+            Path fresh = Files.write(file.resolveSibling(NAME + ".new"), DoctorMessages.encodeHealth(record));
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             failed(e);
         }
     }
 
-    private void failed(IOException why) {
+    private void failed(Exception why) {
         LOG.warn("event=health-file-failed file={} why=\"{}\"", file, why.toString());
     }
 }

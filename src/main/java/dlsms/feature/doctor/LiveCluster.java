@@ -3,7 +3,6 @@ package dlsms.feature.doctor;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.engine.node.NodeView;
 import dlsms.service.Gateway;
-import dlsms.wire.raft.HealthRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 /** Connects the daily checks to a running node and its peers. */
 public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implements DailyChecks.Cluster {
 
-    /** Reads another node's {@link HealthHistory}. */
+    /** Reads another node's {@link Health}. */
     public interface Peers {
 
         /** The result is empty if the peer's release has none. The future fails if the peer doesn't answer. */
-        CompletableFuture<Optional<HealthRecord>> readHealth(String peer, Duration timeout);
+        CompletableFuture<Optional<byte[]>> readHealth(String peer, Duration timeout);
     }
 
     @Override
@@ -26,15 +25,16 @@ public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implement
     }
 
     @Override
-    public SortedMap<String, HealthRecord> peerRecords() {
+    public SortedMap<String, Health> peerRecords() {
         NodeView view = gateway.node().view();
-        var answers = new TreeMap<String, CompletableFuture<Optional<HealthRecord>>>();
+        var answers = new TreeMap<String, CompletableFuture<Optional<byte[]>>>();
         view.members().members().stream()
                 .filter(member -> !member.id().equals(view.self()))
                 .forEach(member -> answers.put(member.id(), peers.readHealth(member.id(), Check.WAIT_MAX)));
-        var records = new TreeMap<String, HealthRecord>();
-        answers.forEach((peer, answer) ->
-                answer.exceptionally(silent -> Optional.empty()).join().ifPresent(each -> records.put(peer, each)));
+        var records = new TreeMap<String, Health>();
+        answers.forEach((peer, answer) -> answer.exceptionally(silent -> Optional.empty())
+                .join()
+                .ifPresent(each -> records.put(peer, DoctorMessages.decodeHealth(each))));
         return records;
     }
 

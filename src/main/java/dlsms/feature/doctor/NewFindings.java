@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Compares the problems and warnings of a diagnosis with those that the operator has been told, and words the email. */
+/** Finds the problems and warnings that the operator has not been told yet, and writes the email about them. */
 record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
 
     private static final Pattern CLAUSE_END = Pattern.compile("[.:] ");

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.command.MessagingCommand;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
+import dlsms.service.Call;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Checks that operators see only the staff pages about running the cluster. */
+/** Checks the staff pages about running the cluster, which are the only ones that operators see. */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 820)
 class OperatorPagesTest {
@@ -55,5 +59,35 @@ class OperatorPagesTest {
         browser.fill("input[name=password]", "password123" + Keys.ENTER);
         browser.await(".log", "S2021001");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void fullStaffSeeTheProblemsOfTheLatestChecksOnEveryPageUntilTheyAreFixed() throws Exception {
+        var webhook = new Webhook("doors", "https://doors.example", "secret", node.one.gateway.now(), "410 Gone");
+        propose(new MessagingCommand.SetWebhook(webhook));
+        Librarian.ask(node, node.byStaff("/v1/cluster/diagnosis"));
+        Librarian.signIn(node, browser);
+        browser.await(".health", "Message delivery");
+        browser.picture(Librarian.PICTURES.resolve("staff-health.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press("nav a[href='#people']");
+        browser.await("h1", "People");
+        browser.await(".health", "Message delivery");
+
+        propose(new MessagingCommand.RemoveWebhook("doors"));
+        browser.press(".health a");
+        browser.await(".doctor", "Checked at");
+        browser.press("nav a[href='#people']");
+        browser.await("h1", "People");
+        assertThat(browser.ask("return document.querySelector('main').textContent"))
+                .asString()
+                .doesNotContain("Message delivery");
+    }
+
+    private void propose(MessagingCommand command) {
+        node.one
+                .gateway
+                .propose(Call.bySystem("", Duration.ofMinutes(1)), command, answer -> answer)
+                .join();
     }
 }

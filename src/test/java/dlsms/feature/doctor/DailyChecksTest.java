@@ -2,7 +2,6 @@ package dlsms.feature.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.wire.raft.HealthRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,11 +55,11 @@ class DailyChecksTest {
         freeBytes.put("n2", 80L << 20);
         pass(TWO_DAYS);
         assertThat(emails).singleElement().asString().contains("DL-SMS problem: disk", "PROBLEM on n2: Only 900 MiB");
-        assertThat(running.get("n3").history.latest().toString()).contains("Only 80 MiB");
+        assertThat(running.get("n3").history.current().diagnosis().toString()).contains("Only 80 MiB");
 
         freeBytes.clear();
         pass(Duration.ofHours(1).plus(MOMENT));
-        assertThat(running.get("n3").history.latest().toString()).doesNotContain("problem");
+        assertThat(running.get("n3").history.current().diagnosis().toString()).doesNotContain("PROBLEM");
         freeBytes.put("n2", 80L << 20);
         pass(TWO_DAYS);
         assertThat(emails).hasSize(2);
@@ -109,7 +108,7 @@ class DailyChecksTest {
         freeBytes.put("n3", 0L);
         pass(MOMENT);
         assertThat(emails).hasSize(1);
-        assertThat(running.get("n3").history.latest().toString()).contains("Only 0 MiB");
+        assertThat(running.get("n3").history.current().diagnosis().toString()).contains("Only 0 MiB");
     }
 
     private void start(String name) throws IOException {
@@ -153,8 +152,8 @@ class DailyChecksTest {
         }
 
         @Override
-        public SortedMap<String, HealthRecord> peerRecords() {
-            var records = new TreeMap<String, HealthRecord>();
+        public SortedMap<String, Health> peerRecords() {
+            var records = new TreeMap<String, Health>();
             running.forEach((peer, node) -> records.put(peer, node.history.current()));
             records.remove(name);
             return records;

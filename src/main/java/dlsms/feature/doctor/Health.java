@@ -1,0 +1,39 @@
+package dlsms.feature.doctor;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The latest diagnosis, and what the operator has been told.
+ *
+ * @param diagnosed the time of the diagnosis, whether it was scheduled or somebody asked for it
+ * @param reported the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduled}
+ * @param scheduled the time of the latest scheduled diagnosis
+ */
+public record Health(Diagnosis diagnosis, Instant diagnosed, List<String> reported, Instant scheduled) {
+
+    static final Health UNKNOWN = new Health(new Diagnosis(List.of()), Instant.EPOCH, List.of(), Instant.EPOCH);
+
+    private static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofMinutes(10);
+
+    /** Combines the newer diagnosis with the newer reported findings. */
+    Health merged(Health other, Instant now) {
+        Health seen = age(other.diagnosed, now).compareTo(age(diagnosed, now)) < 0 ? other : this;
+        Health told = other.scheduledAge(now).compareTo(scheduledAge(now)) < 0 ? other : this;
+        return new Health(seen.diagnosis, seen.diagnosed, told.reported, told.scheduled);
+    }
+
+    Duration scheduledAge(Instant now) {
+        return age(scheduled, now);
+    }
+
+    boolean hasProblem() {
+        return diagnosis.lines().stream().anyMatch(line -> line.finding().severity() == Finding.Severity.PROBLEM);
+    }
+
+    /** A time in the future counts as the oldest, so that a wrong clock can't suspend the checks. */
+    private static Duration age(Instant time, Instant now) {
+        return Duration.between(time.isAfter(now.plus(CLOCK_DIFFERENCE_MAX)) ? Instant.EPOCH : time, now);
+    }
+}
