@@ -64,7 +64,9 @@ move_servers_to() { # day
   for machine in "${servers[@]}"; do on "$machine" 'systemctl stop dlsms-front dlsms'; done
   clock_variables | sed 's/^/export /' >"$work/machines/admin/root/etc/profile.d/clock.sh"
   for machine in "${servers[@]}"; do
-    clock_variables >>"$work/machines/$machine/root/etc/dlsms/dlsms.conf"
+    # The offset is in a file, because nginx clears the environment of its workers.
+    clock_variables | grep -v '^FAKETIME=' >>"$work/machines/$machine/root/etc/dlsms/dlsms.conf"
+    echo "+${days}d" >"$work/machines/$machine/root/etc/faketimerc"
     on "$machine" 'systemctl start --no-block dlsms dlsms-front'
   done
 }
