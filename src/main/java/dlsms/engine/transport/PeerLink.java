@@ -13,6 +13,8 @@ import dlsms.wire.raft.DiagnoseResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
+import dlsms.wire.raft.ReadHealthRequest;
+import dlsms.wire.raft.ReadHealthResponse;
 import dlsms.wire.raft.TimeoutNowRequest;
 import dlsms.wire.raft.VoteRequest;
 import dlsms.wire.raft.VoteResponse;
@@ -109,7 +111,18 @@ final class PeerLink {
     CompletableFuture<Optional<byte[]>> diagnose(Duration timeout) {
         var answer = new CompletableFuture<DiagnoseResponse>();
         stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new OneAnswer<>(answer));
-        return answer.thenApply(response -> Optional.of(response.getDiagnosis().toByteArray()))
+        return ifImplemented(
+                answer.thenApply(response -> response.getDiagnosis().toByteArray()));
+    }
+
+    CompletableFuture<Optional<byte[]>> readHealth(Duration timeout) {
+        var answer = new CompletableFuture<ReadHealthResponse>();
+        stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new OneAnswer<>(answer));
+        return ifImplemented(answer.thenApply(response -> response.getRecord().toByteArray()));
+    }
+
+    private static CompletableFuture<Optional<byte[]>> ifImplemented(CompletableFuture<byte[]> answer) {
+        return answer.thenApply(Optional::of)
                 .exceptionallyCompose(error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(error));

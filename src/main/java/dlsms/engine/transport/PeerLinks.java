@@ -165,6 +165,13 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
     }
 
+    /** Asks a peer for its record of the daily health checks. The result is empty if its release has none. */
+    public CompletableFuture<Optional<byte[]>> readHealth(String peer, Duration timeout) {
+        return Optional.ofNullable(links.get(new NodeId(peer)))
+                .map(link -> link.peer.readHealth(timeout))
+                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
+    }
+
     AttemptCounts attempts() {
         return attempts;
     }

@@ -17,6 +17,8 @@ import dlsms.wire.raft.HelloResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
+import dlsms.wire.raft.ReadHealthRequest;
+import dlsms.wire.raft.ReadHealthResponse;
 import dlsms.wire.raft.SnapshotRequest;
 import dlsms.wire.raft.SnapshotResponse;
 import dlsms.wire.raft.StateReport;
@@ -50,6 +52,17 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     private final Node node;
     private final IoLoop io;
     private final Supplier<CompletableFuture<byte[]>> diagnosis;
+    private final Supplier<byte[]> health;
+
+    /** Creates the service of a node without daily health checks. */
+    public PeerService(
+            TransportSettings settings,
+            PeerLinks links,
+            Node node,
+            IoLoop io,
+            Supplier<CompletableFuture<byte[]>> diagnosis) {
+        this(settings, links, node, io, diagnosis, () -> new byte[0]);
+    }
 
     /** @param diagnosis starts this node's health checks, without blocking */
     public PeerService(
@@ -57,7 +70,9 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             PeerLinks links,
             Node node,
             IoLoop io,
-            Supplier<CompletableFuture<byte[]>> diagnosis) {
+            Supplier<CompletableFuture<byte[]>> diagnosis,
+            Supplier<byte[]> health) {
+        this.health = health;
         this.settings = settings;
         this.links = links;
         this.node = node;
@@ -183,6 +198,14 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
                     .build());
             response.onCompleted();
         });
+    }
+
+    @Override
+    public void readHealth(ReadHealthRequest request, StreamObserver<ReadHealthResponse> response) {
+        response.onNext(ReadHealthResponse.newBuilder()
+                .setRecord(ByteString.copyFrom(health.get()))
+                .build());
+        response.onCompleted();
     }
 
     private static Throwable invalid(IllegalArgumentException why) {

@@ -16,6 +16,7 @@ public final class DoctorApi extends DoctorServiceGrpc.DoctorServiceImplBase {
 
     @Override
     public void getDiagnosis(GetDiagnosisRequest request, StreamObserver<dlsms.wire.v1.Diagnosis> to) {
-        Replies.send(to, incoming -> doctor.diagnose(), DoctorMessages::diagnosis);
+        Replies.send(
+                to, incoming -> request.getLatest() ? doctor.latest() : doctor.diagnose(), DoctorMessages::diagnosis);
     }
 }
