@@ -64,6 +64,8 @@ get_tools() {
   need "command -v age" "encrypted backups" age
   need "command -v oathtool" "the second factor with a real authenticator" oathtool
   need "command -v npm" "the pages' scripts and the OpenAPI document" npm
+  command -v redis-server >/dev/null || fetch redis/usr/bin/redis-server redis-server redis-tools ||
+    skip "the cache in Redis" redis-server
   fetch slapd/usr/sbin/slapd slapd || skip "sign-in with a real LDAP directory" slapd
   need "command -v tinyproxy" "the outgoing proxy" tinyproxy-bin
   need "/usr/bin/python3 -c 'import uvicorn, httptools'" "webhooks to a real receiver" python3-uvicorn python3-httptools

@@ -54,7 +54,7 @@ final class ComposedRedis implements AutoCloseable {
                 .replace("/tmp", folder.resolve("tmp").toString())
                 .replace("/etc/dlsms", folder.toString())
                 .replace("/run/secrets", secrets.toString())
-                .replace("exec redis-server", "exec " + Programs.redis());
+                .replace("exec redis-server", "exec " + String.join(" ", Programs.redis()));
     }
 
     private boolean listens() {

@@ -49,7 +49,8 @@ public final class RealRedis implements AutoCloseable {
         if (isRunning()) {
             throw new IllegalStateException("runs already");
         }
-        var command = new ArrayList<>(List.of(Programs.redis().toString(), "--port", Integer.toString(port)));
+        var command = new ArrayList<>(Programs.redis());
+        command.addAll(List.of("--port", Integer.toString(port)));
         command.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", folder.toString()));
         command.addAll(options);
         var started = ServerProcess.start(command, folder.resolve("redis.log"));

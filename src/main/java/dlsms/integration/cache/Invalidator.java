@@ -119,6 +119,7 @@ final class Invalidator implements AutoCloseable {
         await(commands.publish(Invalidation.CHANNEL, gone.bytes()));
     }
 
+    @SuppressWarnings("deprecation") // the successor of ZRANGEBYSCORE needs Redis 6.2
     private int unlinkSome(RedisAsyncCommands<String, byte[]> commands, Invalidation gone) {
         String index = CacheKey.index(gone.cluster(), gone.scope());
         var older = Range.<Long>unbounded().lt(gone.index());
