@@ -4,6 +4,7 @@ import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.server.ExitCode;
+import dlsms.threads.Threads;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.library.VotersAnswering;
 import dlsms.wire.v1.ListWaitingMessagesRequest;
@@ -52,7 +53,8 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         List<StatusResult> statuses = new ArrayList<>();
         try (LibraryClient client = cluster.open();
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                        Threads.named("status").factory())) {
             List<Future<StatusResult>> answers = client.nodes().stream()
                     .map(node -> threads.submit(() -> ask(client, node)))
                     .toList();

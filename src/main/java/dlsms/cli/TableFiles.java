@@ -8,6 +8,7 @@ import dlsms.client.LibraryClient;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
+import dlsms.threads.Threads;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.ImportProblem;
 import dlsms.wire.v1.ImportReport;
@@ -163,7 +164,7 @@ final class TableFiles {
         if (!request.getValidateOnly() && request.getFile().size() > QUICK_BYTES_MAX) {
             output.remark(name + ": sending the file");
         }
-        Thread progress = Thread.startVirtualThread(() -> printProgress(client, id, name));
+        Thread progress = Threads.named("progress").start(() -> printProgress(client, id, name));
         try {
             return client.callLong(method, request, id);
         } catch (ClusterError e) {

@@ -9,6 +9,7 @@ import dlsms.server.NodeOption;
 import dlsms.server.NodeProcess;
 import dlsms.server.Server;
 import dlsms.server.ServerConfig;
+import dlsms.threads.Threads;
 import dlsms.wire.v1.CreateMemberRequest;
 import dlsms.wire.v1.DeleteMemberRequest;
 import dlsms.wire.v1.ListBranchesRequest;
@@ -66,7 +67,8 @@ final class TrainingCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "the archive for the command-line tool")
     private Path toolArchive;
 
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Threads.named("training").factory());
     private List<Integer> peerPorts = List.of();
 
     @Override

@@ -1,5 +1,6 @@
 package dlsms.http;
 
+import dlsms.threads.Threads;
 import io.vertx.core.Context;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class OpenApiPage {
     /** Returns the document, generating it on the first call. */
     private synchronized CompletableFuture<EncodedMessage> document() {
         CompletableFuture<EncodedMessage> made = document.orElseGet(() -> CompletableFuture.supplyAsync(
-                () -> EncodedMessage.of(OpenApi.text()).prepared(), Thread::startVirtualThread));
+                () -> EncodedMessage.of(OpenApi.text()).prepared(), Threads.perTask("openapi")));
         document = Optional.of(made);
         return made;
     }

@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.threads.Threads;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -13,7 +14,7 @@ final class BackgroundOpening<T> implements AutoCloseable {
     /** @param close closes the opened component */
     BackgroundOpening(String name, Supplier<T> open, Consumer<T> close) {
         this.close = close;
-        Thread.ofPlatform().name("open-" + name).daemon().start(() -> {
+        Threads.named("open-" + name).start(() -> {
             try {
                 part.complete(open.get());
             } catch (RuntimeException | Error e) {

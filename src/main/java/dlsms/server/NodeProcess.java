@@ -2,6 +2,7 @@ package dlsms.server;
 
 import dlsms.net.proxy.OutgoingProxy;
 import dlsms.service.Readiness;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -91,7 +92,7 @@ public final class NodeProcess {
     // Closes the server and halts the JVM. Without the halt, SIGTERM would produce exit code 143, although a requested
     // stop should count as success.
     private void shutDown() {
-        Thread.ofPlatform().daemon().start(() -> {
+        Threads.named("stop-limit").start(() -> {
             LockSupport.parkNanos(STOP_LIMIT.toNanos());
             LOG.warn("event=stop-cut-off after={}", STOP_LIMIT);
             Runtime.getRuntime().halt(exitCode);

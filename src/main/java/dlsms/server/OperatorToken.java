@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.threads.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ final class OperatorToken implements AutoCloseable {
     private final Path file;
     private final Supplier<Optional<String>> issue;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("operator-token").daemon().factory());
+            Threads.named("operator-token").factory());
 
     OperatorToken(Path dataFolder, Supplier<Optional<String>> issue) {
         this.file = dataFolder.resolve(FILE);

@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.threads.Threads;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,7 +17,7 @@ final class PeriodicChecks implements AutoCloseable {
 
     private final List<Runnable> checks;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("periodic-checks").daemon().factory());
+            Threads.named("periodic-checks").factory());
 
     PeriodicChecks(List<Runnable> checks) {
         this.checks = List.copyOf(checks);

@@ -18,6 +18,7 @@ import dlsms.net.gate.Gate;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
 import dlsms.service.grpc.GrpcApi;
+import dlsms.threads.Threads;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -120,7 +121,7 @@ public final class Server implements AutoCloseable {
 
             // Signing the first token and registering process metrics are slow, so both run on background threads.
             operatorToken = parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR, "")));
-            Thread.ofPlatform().name("metrics").daemon().start(metrics::watchProcess);
+            Threads.named("metrics").start(metrics::watchProcess);
         } catch (RuntimeException | Error e) {
             parts.close();
             throw FailureExplainer.explain(e);
@@ -159,7 +160,7 @@ public final class Server implements AutoCloseable {
                 ports.peerText(),
                 ports.http(),
                 lack.map(Readiness.Lack::word).orElse("nothing"));
-        Thread.ofPlatform().name("prepare").daemon().start(this::warmUp);
+        Threads.named("prepare").start(this::warmUp);
         return lack;
     }
 

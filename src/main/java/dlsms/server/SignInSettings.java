@@ -6,6 +6,7 @@ import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.ldap.UniversityDirectory;
 import dlsms.integration.ldap.WrongPasswords;
 import dlsms.net.proxy.OutgoingProxy;
+import dlsms.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,9 +70,11 @@ public final class SignInSettings {
     /** Logs a warning for each problem found in a sign-in service. The node starts even if nobody can sign in. */
     static void warn(ServerConfig config) {
         for (SignInCheck check : config.access().signInChecks()) {
-            Thread.startVirtualThread(() -> check.run()
-                    .problems()
-                    .forEach(why -> LOG.warn("event=sign-in-broken with=\"{}\" why=\"{}\"", check.subject(), why)));
+            Threads.named("sign-in-check")
+                    .start(() -> check.run()
+                            .problems()
+                            .forEach(why ->
+                                    LOG.warn("event=sign-in-broken with=\"{}\" why=\"{}\"", check.subject(), why)));
         }
     }
 

@@ -145,8 +145,27 @@ class ArchitectureTest {
     void packagesImportOnlyWhatTheTableAllows() {
         assertThat(violations((from, to) -> ours(to)
                         && !home(to).equals(home(from))
+                        && !(home(to).equals("threads") && !pure(from))
                         && !table.importsOf(home(from)).contains(home(to))))
                 .isEmpty();
+    }
+
+    @Test
+    void platformThreadsComeFromThreads() {
+        assertThat(callersOf("ofPlatform")).containsExactly("Threads");
+    }
+
+    /** Threads explains the danger. These classes start a thread for each call, so their number has no small limit. */
+    @Test
+    void virtualThreadsAreOnlyForTheWorkOfEachCall() {
+        assertThat(callersOf("ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor"))
+                .containsOnly("Gateway", "Replies", "RequestBodies", "SlowAnswer", "UnaryAnswer");
+    }
+
+    private Stream<String> callersOf(String methods) {
+        return classes.stream()
+                .filter(each -> calls(each).anyMatch(call -> call.getName().matches(methods)))
+                .map(each -> each.getName().replaceAll(".*\\.|\\$.*", ""));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftStatus;
 import dlsms.engine.raft.SnapshotMeta;
+import dlsms.threads.Threads;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -42,10 +43,7 @@ public final class Node implements AutoCloseable {
         this.ports = ports;
         this.loop = new NodeLoop(settings, ports, dice, waiting);
         this.watchdog = new Watchdog(settings, loop, loop.counting());
-        this.thread = Thread.ofPlatform()
-                .name("node-" + settings.raft().self())
-                .daemon()
-                .unstarted(this::run);
+        this.thread = Threads.named("node-" + settings.raft().self()).unstarted(this::run);
     }
 
     /**

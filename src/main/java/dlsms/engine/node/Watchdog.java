@@ -1,6 +1,7 @@
 package dlsms.engine.node;
 
 import dlsms.engine.raft.NodeId;
+import dlsms.threads.Threads;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +22,8 @@ final class Watchdog implements AutoCloseable {
     private final long hangsNanos;
     private final NodeLoop loop;
     private final Counters counters;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("watchdog").daemon().factory());
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("watchdog").factory());
     private volatile boolean hangs;
 
     Watchdog(NodeSettings settings, NodeLoop loop, Counters counters) {

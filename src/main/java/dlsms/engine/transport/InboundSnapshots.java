@@ -3,6 +3,7 @@ package dlsms.engine.transport;
 import dlsms.engine.node.Snapshots;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;
+import dlsms.threads.Threads;
 import dlsms.wire.raft.SnapshotRequest;
 import dlsms.wire.raft.SnapshotResponse;
 import io.grpc.Status;
@@ -52,7 +53,7 @@ final class InboundSnapshots implements AutoCloseable {
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().daemon().name("snapshot-receiver").factory(),
+                Threads.named("snapshot-receiver").factory(),
                 new ThreadPoolExecutor.DiscardPolicy());
         writer.allowCoreThreadTimeOut(true);
     }

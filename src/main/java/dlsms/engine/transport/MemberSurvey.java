@@ -3,6 +3,7 @@ package dlsms.engine.transport;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
 import dlsms.net.tls.SecurePorts;
+import dlsms.threads.Threads;
 import dlsms.wire.raft.HelloRequest;
 import dlsms.wire.raft.RaftServiceGrpc;
 import io.grpc.ManagedChannel;
@@ -54,7 +55,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     /** Asks all nodes in parallel. Nodes that time out or have no data yet are omitted. */
     public SortedMap<NodeId, Answer> ask(Map<NodeId, InetSocketAddress> nodes) {
         SortedMap<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads =
+                Executors.newThreadPerTaskExecutor(Threads.named("survey").factory())) {
             nodes.forEach((id, address) ->
                     threads.execute(() -> ask(id, address).ifPresent(answer -> answers.put(id, answer))));
         }

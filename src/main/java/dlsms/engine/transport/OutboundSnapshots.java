@@ -4,6 +4,7 @@ import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.node.Snapshots;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.transport.SnapshotTransfer.BrokenOffException;
+import dlsms.threads.Threads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,8 +119,7 @@ final class OutboundSnapshots implements AutoCloseable {
             var next = waiting.entrySet().iterator().next();
             waiting.remove(next.getKey());
             var to = new PeerChannel.Peer(next.getKey(), next.getValue());
-            Thread thread =
-                    Thread.ofPlatform().daemon().name("snapshot-to-" + to.id()).unstarted(() -> run(to));
+            Thread thread = Threads.named("snapshot-to-" + to.id()).unstarted(() -> run(to));
             sending.put(to.id(), new Sending(thread));
             thread.start();
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Errors;
+import dlsms.threads.Threads;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -28,7 +29,7 @@ public final class BackupStreamApi<M> {
     private final Function<ByteString, M> message;
     private final CallContext context;
     private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("backup").factory());
+            Executors.newSingleThreadExecutor(Threads.named("backup").factory());
     // The open backup. Accessed only by this stream's thread.
     private Optional<Backups.Source> source = Optional.empty();
     private long bytes;

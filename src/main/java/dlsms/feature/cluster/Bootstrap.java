@@ -13,6 +13,7 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -62,7 +63,7 @@ public final class Bootstrap implements AutoCloseable {
 
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("bootstrap").daemon().factory());
+            Threads.named("bootstrap").factory());
 
     /**
      * Keeps the node unready until the initial data exists.

@@ -8,6 +8,7 @@ import dlsms.core.statemachine.SeatAnswer;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,8 +38,8 @@ public final class ExpiryScheduler implements AutoCloseable {
     private final AtomicBoolean inFlight = new AtomicBoolean();
     private final SecureRandom seeds = new SecureRandom();
     private Instant knownOutageEnd;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("expiry").daemon().factory());
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("expiry").factory());
 
     public ExpiryScheduler(Gateway gateway) {
         this.gateway = gateway;

@@ -10,6 +10,7 @@ import dlsms.engine.node.NodeView;
 import dlsms.engine.node.StateReport;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -65,7 +66,7 @@ public final class LevelRaiser implements AutoCloseable {
     public void raiseNew() {
         isAwaited = true;
         gateway.readiness().watch(Readiness.Lack.LEVEL, () -> isAwaited);
-        Thread.startVirtualThread(() -> {
+        Threads.named("level").start(() -> {
             while (isAwaited) {
                 try {
                     raiseIfPossible();

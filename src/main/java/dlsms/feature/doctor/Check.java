@@ -1,5 +1,6 @@
 package dlsms.feature.doctor;
 
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ public final class Check {
     /** Runs the check on another thread. The future never fails. */
     synchronized CompletableFuture<List<Finding>> run() {
         latest = latest.filter(run -> !run.isDone() || System.nanoTime() - finishedNanos < reuse.toNanos())
-                .or(() -> Optional.of(CompletableFuture.supplyAsync(this::findings, Thread::startVirtualThread)));
+                .or(() -> Optional.of(CompletableFuture.supplyAsync(this::findings, Threads.perTask("doctor"))));
         return latest.orElseThrow()
                 .copy()
                 .completeOnTimeout(List.of(topic.problem(timeoutText)), WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);

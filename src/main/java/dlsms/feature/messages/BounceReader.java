@@ -5,6 +5,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
+import dlsms.threads.Threads;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class BounceReader implements AutoCloseable {
     private final BounceMailbox mailbox;
     private final BounceTokens tokens;
     private final Consumer<Finding> counts;
-    private final Thread thread = Thread.ofVirtual().name("mail-bounces").unstarted(this::run);
+    private final Thread thread = Threads.named("mail-bounces").unstarted(this::run);
     private volatile boolean isClosed;
 
     public BounceReader(Gateway gateway, BounceMailbox mailbox, BounceTokens tokens, Consumer<Finding> counts) {

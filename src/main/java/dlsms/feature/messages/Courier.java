@@ -15,6 +15,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,8 +66,8 @@ public final class Courier implements AutoCloseable {
     private final PersonalNotices notices;
     private final Set<MessageChannel> channels;
     private final Dispatch dispatch;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("courier").daemon().factory());
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("courier").factory());
 
     // The in-memory read position, ahead of the stored one. This field and those below are confined to the courier's
     // thread.

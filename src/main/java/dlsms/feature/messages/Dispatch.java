@@ -11,6 +11,7 @@ import dlsms.core.seat.value.MessageChannel;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,8 @@ public final class Dispatch implements AutoCloseable {
     private final Optional<URI> site;
     private final BiFunction<User, PersonalNotice, List<Letter.Link>> links;
     private final MessageCounts counts;
-    private final ExecutorService threads = Executors.newCachedThreadPool(Sender.THREADS);
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(Threads.named("sender").factory());
     private final BlockingQueue<Attempt> attempts = new LinkedBlockingQueue<>();
     private final Map<MessageChannel, Set<String>> inFlight = new EnumMap<>(MessageChannel.class);
     private final Map<String, Instant> acceptedAt = new HashMap<>(); // last success, by webhook name

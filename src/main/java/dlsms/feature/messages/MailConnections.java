@@ -1,6 +1,7 @@
 package dlsms.feature.messages;
 
 import dlsms.feature.messages.MailSettings.Security;
+import dlsms.threads.Threads;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
@@ -108,7 +109,7 @@ final class MailConnections implements AutoCloseable {
             return false;
         }
         if (idle.isEmpty()) {
-            Thread.ofVirtual().name("mail-idle").start(this::closeIdle);
+            Threads.named("mail-idle").start(this::closeIdle);
         }
         idle.addFirst(new Connection(transport, System.nanoTime()));
         return true;

@@ -5,6 +5,7 @@ import dlsms.feature.messages.Delivery.Later;
 import dlsms.feature.messages.Delivery.Never;
 import dlsms.feature.messages.Delivery.Sent;
 import dlsms.integration.language.Translations;
+import dlsms.threads.Threads;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.MimeMessage;
@@ -117,7 +118,7 @@ public final class MailSender implements Sender, AutoCloseable {
                                     .or(refusedSender::now)
                                     .or(this::signIn)
                                     .map(Later::problem),
-                            Thread::startVirtualThread)
+                            Threads.perTask("mail-check"))
                     .completeOnTimeout(
                             Optional.of(silence().problem()), CHECK_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -183,7 +184,7 @@ public final class MailSender implements Sender, AutoCloseable {
     private Delivery start(String id, String target, Draft draft) {
         var hasConnected = new AtomicBoolean();
         var task = new FutureTask<>(() -> attempt(draft, target, () -> hasConnected.set(true)));
-        THREADS.newThread(task).start();
+        Threads.named("sender").start(task);
         return await(id, new Attempt(target, hasConnected, task));
     }
 

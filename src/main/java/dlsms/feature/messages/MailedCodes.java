@@ -7,6 +7,7 @@ import dlsms.integration.language.Translations;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +21,7 @@ public final class MailedCodes implements EmailCodeSender {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailedCodes.class);
 
-    private static final Executor THREADS =
-            task -> Sender.THREADS.newThread(task).start();
+    private static final Executor THREADS = Threads.perTask("sender");
 
     private final MailSender mails;
     private final Supplier<Translations> translations;

@@ -1,15 +1,7 @@
 package dlsms.feature.messages;
 
-import java.util.concurrent.ThreadFactory;
-
 /** Sends messages through one channel. Thread-safe. */
 public interface Sender {
-
-    /**
-     * Creates the threads that write and send messages. They must not be virtual: ICU takes locks while its classes are
-     * initialized, which pins the carrier threads and can deadlock all virtual threads of the node.
-     */
-    ThreadFactory THREADS = Thread.ofPlatform().name("sender").daemon().factory();
 
     /** Returns the maximum number of messages that can be sent concurrently. */
     default int atOnceMax() {

@@ -8,6 +8,7 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,8 +57,7 @@ public final class NoticeFeed implements AutoCloseable {
     public NoticeFeed(Gateway gateway, PersonalNotices notices) {
         this.gateway = gateway;
         this.notices = notices;
-        thread = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("notice-feed").daemon().factory());
+        thread = new ScheduledThreadPoolExecutor(1, Threads.named("notice-feed").factory());
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         gateway.machine().whenChanged(this::changed);

@@ -9,6 +9,7 @@ import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,8 +44,8 @@ public final class NameSweeper implements AutoCloseable {
 
     private final Gateway gateway;
     private final NoticeList notices;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("names").daemon().factory());
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("names").factory());
     private OldNamesSearch search;
     private Instant sweptBefore = Instant.EPOCH;
     private Instant nextSearch = Instant.EPOCH;

@@ -8,6 +8,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -97,8 +98,7 @@ public final class SeatFeed implements AutoCloseable {
 
     public SeatFeed(Gateway gateway) {
         this.gateway = gateway;
-        thread = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("seat-feed").daemon().factory());
+        thread = new ScheduledThreadPoolExecutor(1, Threads.named("seat-feed").factory());
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         gateway.machine().whenChanged(this::changed);

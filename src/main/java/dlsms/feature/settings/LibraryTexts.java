@@ -10,6 +10,7 @@ import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,8 +75,7 @@ public final class LibraryTexts {
                 .then(tag -> gateway.read(call, state -> tag))
                 .thenApplyAsync(
                         result -> result.map(tag -> new Current(tag, gateway.translations())),
-                        // Initializing ICU on virtual threads can pin all of their carriers.
-                        task -> Thread.ofPlatform().name("texts").daemon().start(task));
+                        Threads.perTask("texts"));
     }
 
     private static Result<String> tag(String typed) {

@@ -2,6 +2,7 @@ package dlsms.integration.auth;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import dlsms.core.seat.value.TypedText;
+import dlsms.threads.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -91,7 +92,7 @@ public final class Passwords implements AutoCloseable {
                 0,
                 TimeUnit.SECONDS,
                 new PriorityBlockingQueue<>(),
-                Thread.ofPlatform().name("passwords-", 1).daemon().factory());
+                Threads.named("passwords").factory());
     }
 
     /**

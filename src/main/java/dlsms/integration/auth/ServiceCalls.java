@@ -1,11 +1,12 @@
 package dlsms.integration.auth;
 
 import dlsms.integration.auth.UniversityAccounts.Refused;
+import dlsms.threads.Threads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** Runs blocking calls to a university service, each on its own virtual thread. Thread-safe. */
+/** Runs blocking calls to a university service, each on its own thread. Thread-safe. */
 final class ServiceCalls {
 
     /** The maximum number of concurrent calls to the service. Further calls are refused. */
@@ -19,7 +20,7 @@ final class ServiceCalls {
             result.completeExceptionally(new Refused("more than " + WAITING_MAX + " people wait for it"));
             return result;
         }
-        Thread.ofVirtual().start(() -> {
+        Threads.named("sign-in").start(() -> {
             try {
                 result.complete(call.call());
             } catch (Exception | Error e) {

@@ -1,5 +1,6 @@
 package dlsms.integration.cache;
 
+import dlsms.threads.Threads;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -12,6 +13,6 @@ final class BackgroundThreads {
     /** Tasks submitted after shutdown are dropped silently. */
     static ScheduledExecutorService thread(String name) {
         return new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name(name).daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+                1, Threads.named(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
     }
 }

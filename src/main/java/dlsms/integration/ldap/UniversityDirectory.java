@@ -7,6 +7,7 @@ import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
 import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyRequestControl;
 import dlsms.core.seat.value.TypedText;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -86,7 +87,7 @@ public final class UniversityDirectory {
             return CompletableFuture.completedFuture(new DirectoryAnswer.Busy());
         }
         var result = new CompletableFuture<DirectoryAnswer>();
-        Thread.startVirtualThread(() -> {
+        Threads.named("sign-in").start(() -> {
             try {
                 result.complete(question.ask());
             } catch (UnclearException e) {

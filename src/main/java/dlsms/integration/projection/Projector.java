@@ -2,6 +2,7 @@ package dlsms.integration.projection;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.storage.Outbox;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -83,7 +84,7 @@ final class Projector implements AutoCloseable {
 
     Projector(Tools tools) {
         this.tools = tools;
-        this.thread = Thread.ofPlatform().name("projector").daemon().unstarted(this::run);
+        this.thread = Threads.named("projector").unstarted(this::run);
     }
 
     void start() {

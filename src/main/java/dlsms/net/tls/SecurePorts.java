@@ -1,6 +1,7 @@
 package dlsms.net.tls;
 
 import dlsms.net.tls.TlsFolder.Material;
+import dlsms.threads.Threads;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -46,8 +47,8 @@ public final class SecurePorts implements AutoCloseable {
     private final Supplier<SslContext> peers = made(this::forPeers);
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong lastLineNanos = new AtomicLong(System.nanoTime() - LINE_EVERY_NANOS);
-    private final ExecutorService handshakes = Executors.newFixedThreadPool(
-            2, Thread.ofPlatform().name("tls-", 0).daemon().factory());
+    private final ExecutorService handshakes =
+            Executors.newFixedThreadPool(2, Threads.named("tls").factory());
 
     /**
      * @param allowsPlain whether plain text is also allowed with other machines, while a cluster is migrated to TLS

@@ -3,6 +3,7 @@ package dlsms.service.grpc;
 import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permits;
 import dlsms.service.Readiness;
+import dlsms.threads.Threads;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -31,8 +32,8 @@ final class HealthReporter implements AutoCloseable {
     private static final int FULL_CHECKS_MAX = 10;
 
     private final HealthStatusManager manager = new HealthStatusManager();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("health").daemon().factory());
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("health").factory());
     private final Readiness readiness;
     private final Permits permits;
     private final List<String> services;

@@ -6,6 +6,7 @@ import dlsms.service.CallOrigin;
 import dlsms.service.CallTimes;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
+import dlsms.threads.Threads;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
@@ -36,8 +37,8 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
     StreamWatch(Gate gate, MethodRules methods) {
         this.gate = gate;
         this.methods = methods;
-        var executor = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("stream-watch").daemon().factory());
+        var executor =
+                new ScheduledThreadPoolExecutor(1, Threads.named("stream-watch").factory());
         executor.setRemoveOnCancelPolicy(true);
         timer = executor;
     }

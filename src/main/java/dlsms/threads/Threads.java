@@ -1,0 +1,23 @@
+package dlsms.threads;
+
+import java.util.concurrent.Executor;
+
+/**
+ * Creates platform threads, for all work whose number of threads has a small limit. A virtual thread is pinned to its
+ * carrier while it initializes a class. If a library takes locks at that time, as ICU does, a few such threads can
+ * occupy all carriers and deadlock the node.
+ */
+public final class Threads {
+
+    private Threads() {}
+
+    /** Returns a builder of daemon threads. */
+    public static Thread.Builder named(String name) {
+        return Thread.ofPlatform().name(name).daemon();
+    }
+
+    /** Returns an executor that starts a new thread for each task. */
+    public static Executor perTask(String name) {
+        return task -> named(name).start(task);
+    }
+}
