@@ -18,6 +18,8 @@ make_deb() {
   ln -s ../lib/dlsms/bin/dlsms "$deb/usr/bin/dlsms"
   cp "$source"/package/*.{service,timer} "$deb/usr/lib/systemd/system/"
   cp "$source/package/front" "$deb/usr/lib/dlsms/bin/"
+  cp "$source/package/restore" "$deb/usr/lib/dlsms/bin/"
+  install -m 755 "$source/compose/restoring/steps" "$deb/usr/lib/dlsms/bin/restore-steps"
   cp -r "$source/package/apache" "$deb/usr/lib/dlsms/"
   cp "$source"/package/{defaults,dlsms}.conf "$source/compose/prometheus/alerts.yml" "$deb/usr/lib/dlsms/"
   cp "$source/compose/grafana/dashboards/cluster.json" "$deb/usr/lib/dlsms/grafana.json"

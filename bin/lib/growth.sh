@@ -21,6 +21,7 @@ check_one_server() {
   on lib1 'systemctl is-active dlsms dlsms-front dlsms-backup.timer; grep -q FRONT_NAME /etc/dlsms/dlsms.conf' ||
     wrong "the upgrade has changed services or settings"
   say "the server was upgraded and has the reservation"
+  check_lost_disk
 }
 
 # Sets up a single server as install.md describes, with a seat and a reservation.

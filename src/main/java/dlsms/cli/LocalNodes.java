@@ -2,6 +2,8 @@ package dlsms.cli;
 
 import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
+import dlsms.server.NodeOption;
+import dlsms.server.SignInSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ record LocalNodes(List<Path> roots) {
     private static final Path INSTALLED = Path.of("/var/lib/dlsms");
 
     /**
-     * Creates an instance that searches {@link #INSTALLED} and the data folders passed by the start scripts: the
+     * Creates an instance that searches the installed node's data folder and those passed by the start scripts: the
      * checkout's folder and the one used by {@code dlsms-cluster}.
      */
     static LocalNodes ofThisProcess() {
@@ -30,9 +32,21 @@ record LocalNodes(List<Path> roots) {
                         Optional.of(Path.of("data")),
                         ofHome("data", "cluster"),
                         ofHome("data"),
-                        Optional.of(INSTALLED))
+                        Optional.of(installed()))
                 .flatMap(Optional::stream);
         return new LocalNodes(folders.map(Path::toAbsolutePath).distinct().toList());
+    }
+
+    /** Returns DLSMS_DATA from the environment or the package's settings, or else the usual folder. */
+    private static Path installed() {
+        String variable = NodeOption.DATA.variable();
+        return Optional.ofNullable(System.getenv(variable))
+                .or(() -> Optional.of(NodeVariables.PACKAGE_CONFIG)
+                        .filter(Files::isReadable)
+                        .map(file -> SignInSettings.variables(file).get(variable)))
+                .filter(folder -> !folder.isEmpty())
+                .map(Path::of)
+                .orElse(INSTALLED);
     }
 
     private static Optional<Path> ofHome(String first, String... more) {
@@ -80,7 +94,7 @@ record LocalNodes(List<Path> roots) {
     }
 
     private static Stream<Path> nodesIn(Path root) {
-        if (!Files.isDirectory(root)) {
+        if (!Files.isDirectory(root) || !Files.isReadable(root)) {
             return Stream.empty();
         }
         try (Stream<Path> nodes = Files.list(root)) {

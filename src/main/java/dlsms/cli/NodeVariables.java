@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** Finds the local node's settings for the {@code test} subcommands. */
 final class NodeVariables {
 
-    private static final Path PACKAGE_CONFIG = Path.of("/etc/dlsms/dlsms.conf");
+    static final Path PACKAGE_CONFIG = Path.of("/etc/dlsms/dlsms.conf");
 
     @Option(
             names = "--variables",

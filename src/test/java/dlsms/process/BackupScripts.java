@@ -21,7 +21,7 @@ final class BackupScripts {
         Files.createSymbolicLink(folder.resolve("dlsms"), Path.of("bin/dlsms").toAbsolutePath());
         cluster.operatorToken();
         set("DLSMS_NODES", "127.0.0.1:" + cluster.node(0).grpcPort());
-        set("DLSMS_TOKEN_FILE", cluster.node(0).operatorTokenFile().toString());
+        set("DLSMS_DATA", cluster.node(0).data().toString());
         set("DLSMS_ID", "n1");
     }
 
