@@ -82,6 +82,22 @@ final class UnaryAnswer implements DirectCalls.Answers {
         }
     }
 
+    /** A download lasts until the caller has read it. Pictures are exempt, because their callers share one copy. */
+    @Override
+    public void whenSent(Runnable action) {
+        if (message.isPresent() && message.get() instanceof HttpBody file && !Responses.isPicture(file)) {
+            thread.runOnContext(nothing -> {
+                if (context.response().ended() || context.response().closed()) {
+                    action.run();
+                } else {
+                    context.addEndHandler(over -> action.run());
+                }
+            });
+        } else {
+            action.run();
+        }
+    }
+
     private void answer(DirectCalls.End end) {
         if (end.problem().isPresent()) {
             headers(end);

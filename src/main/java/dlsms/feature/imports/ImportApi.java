@@ -1,7 +1,7 @@
 package dlsms.feature.imports;
 
 import com.google.api.HttpBody;
-import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -180,23 +180,29 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 ImportApi::message);
     }
 
-    private static void sendFile(
+    private void sendFile(
             ExportRequest request,
             StreamObserver<HttpBody> to,
             BiFunction<Call, Boolean, CompletableFuture<Result<byte[]>>> export) {
         boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(to, incoming -> export.apply(incoming.read(), excel), file -> file(file, excel));
+        Replies.send(
+                to,
+                incoming -> {
+                    Call call = incoming.read();
+                    return export.apply(call, excel).thenApply(file -> queue.holdDuring(call, file));
+                },
+                file -> file(file, excel));
     }
 
     private void export(Imports.Kind kind, ExportRequest request, StreamObserver<HttpBody> to) {
         sendFile(request, to, (call, excel) -> imports.export(call, kind, excel));
     }
 
-    /** Wraps a spreadsheet file in an HTTP body with the matching content type. */
+    /** Wraps a spreadsheet file in an HTTP body with the matching content type. The array must not change any more. */
     public static HttpBody file(byte[] table, boolean excel) {
         return HttpBody.newBuilder()
                 .setContentType(excel ? EXCEL : CSV)
-                .setData(ByteString.copyFrom(table))
+                .setData(UnsafeByteOperations.unsafeWrap(table))
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package dlsms.feature.imports;
 
+import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.net.gate.Permits;
 import dlsms.service.Call;
@@ -8,6 +9,7 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import dlsms.threads.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +49,7 @@ public final class ImportQueue {
     private final List<ImportJob> active = new ArrayList<>();
     private final List<Kept> kept = new ArrayList<>(); // oldest first
 
-    /** @param permits limits the memory of all uploaded files */
+    /** @param permits limits the memory of all uploaded and exported files */
     public ImportQueue(Gateway gateway, Permits permits) {
         this.gateway = gateway;
         this.permits = permits;
@@ -97,6 +99,22 @@ public final class ImportQueue {
                     Result.failed(new Failure.Busy("largeTablesMax", Failure.Busy.RETRY_MILLIS_UPLOAD)));
         }
         return admit(Optional.empty()).then(admitted -> start(new ImportJob(gateway, call), work, call.gone()));
+    }
+
+    /** Counts an exported file against the memory for spreadsheets until its call has ended, or refuses it. */
+    Result<byte[]> holdDuring(Call call, Result<byte[]> exported) {
+        if (!(exported instanceof Result.Ok<byte[]> file)) {
+            return exported;
+        }
+        Permit permit = permits.upload();
+        permit.hold(file.value().length);
+        Optional<Limit> reached = permit.tooLargeFor();
+        if (reached.isPresent()) {
+            permit.giveBack();
+            return Result.failed(Failure.Busy.of(reached.get()));
+        }
+        when(call.gone(), new CompletableFuture<>(), permit::giveBack);
+        return exported;
     }
 
     /** Runs an import that has no options, or its preview. */
@@ -191,14 +209,13 @@ public final class ImportQueue {
                 : Result.failed(new Failure.Busy("importsMax", Failure.Busy.RETRY_MILLIS_UPLOAD));
     }
 
-    // Uses a platform thread, because long computations would keep a carrier from all other virtual threads.
     private <T> CompletableFuture<Result<T>> start(
             ImportJob job, Function<ImportJob, T> work, BooleanSupplier isCancelled) {
         active.add(job);
         var result = new CompletableFuture<Result<T>>();
         long endNanos = System.nanoTime() + CallTimes.HOUR.toNanos();
         return result.completeAsync(() -> run(job, work), task -> {
-            Thread thread = Thread.ofPlatform().name("import").daemon().start(task);
+            Thread thread = Threads.named("import").start(task);
             when(
                     () -> isCancelled.getAsBoolean() || gateway.isClosed() || System.nanoTime() - endNanos > 0,
                     result,

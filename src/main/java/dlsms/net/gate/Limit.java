@@ -36,7 +36,7 @@ public enum Limit {
     /** Bytes held by unauthenticated calls and watch streams. */
     OPEN_BYTES("openBytesHeldMax", 32 << 20),
     BYTES("bytesHeldMax", 64 << 20),
-    /** Bytes of the spreadsheets that staff are uploading or importing. They don't count towards the limits above. */
+    /** Bytes of the spreadsheets that staff are uploading, importing or downloading. They have their own budget. */
     UPLOAD_BYTES("uploadBytesHeldMax", 48 << 20),
 
     CONNECTIONS_PER_ADDRESS("connectionsPerAddressMax", 2_048),

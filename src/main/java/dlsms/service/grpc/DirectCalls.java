@@ -82,6 +82,11 @@ public final class DirectCalls {
 
         /** Signals the end of the call. No more messages follow. */
         void end(End end);
+
+        /** Runs the action after {@link #end}, once the response no longer needs memory. */
+        default void whenSent(Runnable action) {
+            action.run();
+        }
     }
 
     /**
@@ -274,7 +279,7 @@ public final class DirectCalls {
                     status.isOk() ? Optional.empty() : Optional.of(Errors.problemOf(status)),
                     Optional.ofNullable(trailers.get(IndexedCall.INDEX)).orElse(""),
                     trailers.containsKey(IndexedCall.REPLAYED)));
-            context.cancel(null);
+            answers.whenSent(() -> context.cancel(null));
             caller.thread().execute(() -> listener.ifPresent(Listener::onComplete));
         }
 
