@@ -99,6 +99,7 @@ public final class HttpPort implements AutoCloseable {
 
     private volatile List<HttpServer> secure = List.of();
     private volatile Supplier<Router> router;
+    private volatile ErrorPage errorPage = new ErrorPage(Translations::bundled);
 
     /**
      * Opens the port.
@@ -219,6 +220,7 @@ public final class HttpPort implements AutoCloseable {
             Access access,
             Supplier<Translations> translations,
             OldClients oldClients) {
+        errorPage = new ErrorPage(translations);
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(
                     new ApiRoutes(calls, clocks, oldClients).all().stream(), others.apply(calls).stream());
@@ -302,6 +304,7 @@ public final class HttpPort implements AutoCloseable {
 
     private Router router() {
         Router next = Router.router(vertx);
+        next.route().order(Integer.MIN_VALUE).handler(this::begin);
         pages.forEach((path, page) -> next.route(path)
                 .method(HttpMethod.GET)
                 .method(HttpMethod.HEAD)
@@ -355,19 +358,18 @@ public final class HttpPort implements AutoCloseable {
         if (Responses.isSecure(request)) {
             request.response().putHeader("Strict-Transport-Security", HSTS);
         }
+        router.get().handle(request);
+    }
+
+    /** The first handler of every request. */
+    private void begin(RoutingContext context) {
+        errorPage.offer(context);
+        String uri = context.request().uri();
         // The router would report a bad escape as an internal error.
-        if (request.uri().contains("%") && BAD_ESCAPE.matcher(request.uri()).find()) {
-            String text = "The address has a % that two digits must follow";
-            boolean isV1 = Responses.isV1(request);
-            request.response()
-                    .setStatusCode(400)
-                    .putHeader("Content-Type", isV1 ? Problems.CONTENT_TYPE : Responses.JSON)
-                    .end(
-                            isV1
-                                    ? OldClients.problem(request, Problems.json(400, "BAD_REQUEST", text))
-                                    : Responses.originalError(text));
+        if (uri.contains("%") && BAD_ESCAPE.matcher(uri).find()) {
+            Responses.problem(context, 400, "BAD_REQUEST", "The address has a % that two digits must follow");
         } else {
-            router.get().handle(request);
+            context.next();
         }
     }
 

@@ -30,14 +30,18 @@ final class PageTemplates {
 
     /** Returns a file in the browser's language, with references such as {@code {{app:name}}} replaced. */
     EncodedMessage filled(RoutingContext context, String file) {
+        return filled(translations.get(), preferred(context), file);
+    }
+
+    /** Returns the tags of the browser's languages. */
+    static String[] preferred(RoutingContext context) {
         String header = Optional.ofNullable(context.request().getHeader("Accept-Language"))
                 .orElse("");
         // Browsers list the languages in order of preference, so the weights are not needed.
-        String[] preferred = Stream.of(header.substring(0, Math.min(header.length(), HEADER_CHARS_MAX))
+        return Stream.of(header.substring(0, Math.min(header.length(), HEADER_CHARS_MAX))
                         .split(","))
                 .map(each -> each.split(";", 2)[0].strip())
                 .toArray(String[]::new);
-        return filled(translations.get(), preferred, file);
     }
 
     EncodedMessage filled(Translations current, String[] preferred, String file) {

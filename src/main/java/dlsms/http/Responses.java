@@ -71,7 +71,9 @@ final class Responses {
         if (status == 503 && !context.response().headers().contains(HttpHeaders.RETRY_AFTER)) {
             retryAfter(context, 1); // a leader may be elected by then, or another node may answer
         }
-        if (isV1(context.request())) {
+        if (ErrorPage.isWanted(context)) {
+            ErrorPage.send(context, status, text);
+        } else if (isV1(context.request())) {
             json(context, status, Problems.CONTENT_TYPE, OldClients.problem(context.request(), problem));
         } else {
             json(context, status, JSON, originalError(text));
@@ -153,7 +155,7 @@ final class Responses {
         if (response.ended() || response.closed()) {
             return; // the caller has disconnected
         }
-        if (file.getContentType().startsWith("image/")) {
+        if (isPicture(file)) {
             response.putHeader(HttpHeaders.CACHE_CONTROL, PageBundles.FOR_EVER)
                     .putHeader("Content-Security-Policy", PICTURE_POLICY);
         } else {
@@ -166,6 +168,10 @@ final class Responses {
                         Integer.toString(file.getData().size()))
                 .putHeader("X-Content-Type-Options", "nosniff");
         sendFrom(0, file, response);
+    }
+
+    static boolean isPicture(HttpBody file) {
+        return file.getContentType().startsWith("image/");
     }
 
     /** Sends one piece after the other, so that a slow caller doesn't keep a copy of the file in memory. */

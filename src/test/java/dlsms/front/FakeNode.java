@@ -9,6 +9,9 @@ import dlsms.wire.library.GetSeatRequest;
 import dlsms.wire.library.GetSeatResponse;
 import dlsms.wire.library.OperatorServiceGrpc.OperatorServiceImplBase;
 import dlsms.wire.library.SeatServiceGrpc.SeatServiceImplBase;
+import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.SeatsChange;
+import dlsms.wire.v1.WatchSeatsRequest;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -55,6 +58,7 @@ final class FakeNode implements AutoCloseable {
                     .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                     .intercept(new Recorder())
                     .addService(new Seats())
+                    .addService(new LiveSeats())
                     .addService(new Operators())
                     .addService(health.getHealthService())
                     .addService(ProtoReflectionServiceV1.newInstance())
@@ -143,6 +147,11 @@ final class FakeNode implements AutoCloseable {
             calls.add(headers);
             return next.startCall(call, headers);
         }
+    }
+
+    private static final class LiveSeats extends SeatServiceGrpc.SeatServiceImplBase {
+        @Override
+        public void watchSeats(WatchSeatsRequest request, StreamObserver<SeatsChange> to) {} // stays open
     }
 
     private final class Seats extends SeatServiceImplBase {

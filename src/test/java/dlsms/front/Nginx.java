@@ -30,18 +30,16 @@ public final class Nginx implements AutoCloseable {
     private static final String NOBODY = "65534";
 
     private final Path folder;
-    private final int grpcPort;
-    private final int httpPort;
+    private final List<Integer> ports;
     private final Process process;
     private final Thread hook;
 
     /** The ports of a node on loopback. */
     public record Ports(int grpc, int http) {}
 
-    private Nginx(Path folder, int grpcPort, int httpPort, Process process) {
+    private Nginx(Path folder, List<Integer> ports, Process process) {
         this.folder = folder;
-        this.grpcPort = grpcPort;
-        this.httpPort = httpPort;
+        this.ports = ports;
         this.process = process;
         this.hook = new Thread(() -> end(process), "end-nginx");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -110,18 +108,20 @@ public final class Nginx implements AutoCloseable {
     }
 
     /**
-     * Starts nginx with the package's script, which uses TLS on both sides. Only the listen addresses are changed.
+     * Starts nginx with the package's script, which uses TLS on both sides. Only the listen addresses and certbot's folder, {@link #files}, are changed.
      *
      * @param keys a node's key folder, issued for localhost
      * @param settings lines of dlsms.conf
      */
     static Nginx startPackaged(Path keys, List<String> settings) throws IOException {
         var folder = Files.createTempDirectory("nginx");
-        var ports = FreePorts.take(2);
+        var ports = FreePorts.take(3);
         var script = Files.createDirectories(folder.resolve("package/bin")).resolve("front");
         var onLoopback = Map.of(
                 "listen 9443 ", "listen 127.0.0.1:" + ports.get(0) + " ",
-                "listen 443 ", "listen 127.0.0.1:" + ports.get(1) + " ");
+                "listen 443 ", "listen 127.0.0.1:" + ports.get(1) + " ",
+                "listen 80;", "listen 127.0.0.1:" + ports.get(2) + ";",
+                "/var/www/html", folder.resolve("files").toString());
         Files.writeString(script, changed(Files.readString(Path.of("package/front")), onLoopback));
         Files.copy(Path.of("nginx.conf"), folder.resolve("package/nginx.conf"));
         for (var name : List.of("ca.crt", "node.crt", "node.key")) {
@@ -146,7 +146,7 @@ public final class Nginx implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
-        var nginx = new Nginx(folder, ports.get(0), ports.get(1), process);
+        var nginx = new Nginx(folder, ports, process);
         nginx.awaitReady();
         return nginx;
     }
@@ -211,7 +211,7 @@ public final class Nginx implements AutoCloseable {
                 if (!process.isAlive()) {
                     throw new IllegalStateException("nginx ended:\n" + log());
                 }
-                return isOpen(grpcPort) && isOpen(httpPort);
+                return isOpen(grpcPort()) && isOpen(httpPort());
             });
         } catch (RuntimeException e) {
             close();
@@ -219,7 +219,7 @@ public final class Nginx implements AutoCloseable {
         }
     }
 
-    private static boolean isOpen(int port) {
+    static boolean isOpen(int port) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
         } catch (IOException e) {
@@ -228,11 +228,16 @@ public final class Nginx implements AutoCloseable {
     }
 
     public int grpcPort() {
-        return grpcPort;
+        return ports.get(0);
     }
 
     public int httpPort() {
-        return httpPort;
+        return ports.get(1);
+    }
+
+    /** Returns the port that stands for port 80 after {@link #startPackaged}. */
+    int redirectPort() {
+        return ports.get(2);
     }
 
     public long pid() {

@@ -8,6 +8,8 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
+import dlsms.integration.language.Translations;
+import dlsms.net.gate.Limit;
 import dlsms.service.CallTimes;
 import dlsms.service.grpc.GrpcLimits;
 import dlsms.service.methods.MethodRule;
@@ -18,6 +20,7 @@ import io.grpc.health.v1.HealthProto;
 import io.grpc.reflection.v1.ServerReflectionProto;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that nginx.conf matches the nodes' methods, limits and errors. */
 class NginxConfTest {
-    private static final Pattern TEXT = Pattern.compile("(?m)^\\s*(REJECTED|default|~.*) \"([^\"$]+)\";$");
+    private static final Pattern TEXT = Pattern.compile("(?m)^\\s*(\\w+Max|default|~.*) \"([^\"$]+)\";$");
     private static final Pattern DETAILS = Pattern.compile("\\b(CA[0-9A-Za-z+/]{60,});");
 
     private final String conf = ComposeTexts.of(Path.of("nginx.conf"));
@@ -70,7 +73,8 @@ class NginxConfTest {
 
     @Test
     void eventStreamsAreNotBuffered() {
-        var live = Pattern.compile("location ~ (\\S+) \\{\\s*limit_conn live").matcher(conf);
+        var live = Pattern.compile("location ~ (\\S+) \\{\\s*limit_conn live \\d+;\\s*proxy_")
+                .matcher(conf);
         assertThat(live.find()).isTrue();
         var rules = MethodRules.with(Map.of());
         var paths = PublicApi.v1()
@@ -88,6 +92,46 @@ class NginxConfTest {
 
     private static boolean streams(MethodDescriptor method) {
         return method.isServerStreaming() || method.isClientStreaming();
+    }
+
+    @Test
+    void limitsPerAddressAreThoseOfTheApiDocument() {
+        int calls = documented(Limit.CALLS_PER_ADDRESS);
+        int live = documented(Limit.LIVE_PER_ADDRESS);
+
+        assertThat(numbers("limit_conn calls (\\d+);", conf)).containsOnly(calls);
+        assertThat(numbers("limit_conn live (\\d+);", conf)).containsExactly(live, live); // gRPC and HTTP
+        assertThat(numbers("allow at least ([\\d,]+) per address", conf).getFirst())
+                .isGreaterThan(calls + live);
+        assertThat(Integer.parseInt(value("worker_processes")) * Integer.parseInt(value("worker_connections")))
+                .isGreaterThan(2 * (calls + live));
+    }
+
+    private static int documented(Limit limit) {
+        String api = ComposeTexts.of(Path.of("docs/api/api.md"));
+        assertThat(numbers("([\\d,]+) \\(`" + limit.text() + "`\\)", api)).containsExactly(limit.max());
+        return limit.max();
+    }
+
+    private static List<Integer> numbers(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> Integer.valueOf(found.group(1).replace(",", "")))
+                .toList();
+    }
+
+    @Test
+    void errorPageHasTheTextsOfEachLanguage() {
+        for (String tag : List.of("de", "en", "es", "fr", "zh")) {
+            var texts = Translations.bundledFile(tag);
+            assertThat(conf)
+                    .contains("<html lang=\"%s\">$error_head<h1>%s</h1><p><a href=\"/\">%s</a>"
+                            .formatted(
+                                    tag,
+                                    texts.get("app:not-shown").general(),
+                                    texts.get("app:start-page").general()));
+        }
     }
 
     @Test
@@ -126,7 +170,7 @@ class NginxConfTest {
                 .results()
                 .map(found -> decoded(found.group(1)))
                 .toList();
-        assertThat(details).hasSize(5).extracting(Status::getMessage).containsExactlyElementsOf(texts);
+        assertThat(details).hasSize(6).extracting(Status::getMessage).containsExactlyElementsOf(texts);
         assertThat(details).allSatisfy(status -> {
             var info = info(status);
             assertThat(info.getDomain()).isEqualTo("dlsms");

@@ -156,6 +156,26 @@ class NginxHttpIT {
     }
 
     @Test
+    void browserGetsErrorsAsAPageInItsLanguage() throws Exception {
+        var front = cluster.open(Map.of());
+        cluster.nodes().forEach(FakeNode::close);
+
+        for (String path : List.of("/", "/sign-in/done?code=1", "/v1/seats:export", "/v1/calendars/key")) {
+            var request = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + front.nginx().httpPort() + path))
+                    .headers("Accept", "text/html,*/*;q=0.8", "Accept-Language", "de-AT,en;q=0.5");
+            var page = client.send(request.build(), BodyHandlers.ofString());
+            assertThat(page.statusCode()).isEqualTo(503);
+            assertThat(page.headers().allValues("content-type")).containsExactly("text/html; charset=utf-8");
+            assertThat(page.body()).contains("<html lang=\"de\">", "Zur Startseite", "no node could be reached");
+
+            request.setHeader("Accept", "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2");
+            assertThat(client.send(request.build(), BodyHandlers.ofString()).body())
+                    .startsWith("{");
+        }
+    }
+
+    @Test
     void spreadsheetImportsMayBeLarge() {
         var front = cluster.open(Map.of());
         assertThat(ask(front, "POST", "/v1/users:import", 12 << 20).statusCode())

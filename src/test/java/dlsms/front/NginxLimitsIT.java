@@ -9,6 +9,7 @@ import dlsms.wire.library.GetSeatRequest;
 import dlsms.wire.library.GetSeatResponse;
 import dlsms.wire.library.LoginRequest;
 import dlsms.wire.library.SeatServiceGrpc;
+import dlsms.wire.v1.WatchSeatsRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -53,7 +54,7 @@ class NginxLimitsIT {
 
     @Test
     void tooManyConcurrentCallsAreRefusedAsBusy() {
-        var front = cluster.open(Map.of("limit_conn calls 2048", "limit_conn calls 3"));
+        var front = cluster.open(Map.of("limit_conn calls 4096", "limit_conn calls 3"));
         cluster.nodes().forEach(node -> node.beSilent(true));
         var later = SeatServiceGrpc.newFutureStub(front.channel()).withDeadlineAfter(60, TimeUnit.SECONDS);
         var held = Stream.generate(() -> later.getSeat(GetSeatRequest.getDefaultInstance()))
@@ -63,6 +64,21 @@ class NginxLimitsIT {
         assertThat(front.refused()).isEqualTo(busy("callsPerAddressMax"));
         held.forEach(call -> call.cancel(true));
         assertThat(cluster.calls()).isEqualTo(3);
+    }
+
+    @Test
+    void liveStreamsHaveTheirOwnLimit() {
+        var front = cluster.open(
+                Map.of("limit_conn calls 4096", "limit_conn calls 1", "limit_conn live 6000", "limit_conn live 3"));
+        var stub =
+                dlsms.wire.v1.SeatServiceGrpc.newBlockingStub(front.channel()).withDeadlineAfter(60, TimeUnit.SECONDS);
+        IntStream.range(0, 3).forEach(i -> stub.watchSeats(WatchSeatsRequest.getDefaultInstance()));
+        await("the nodes have them").until(() -> cluster.calls() == 3);
+
+        assertThat(refusal(() ->
+                        stub.watchSeats(WatchSeatsRequest.getDefaultInstance()).next()))
+                .isEqualTo(busy("livePerAddressMax"));
+        assertThat(front.outcome()).isEqualTo("OK");
     }
 
     @Test

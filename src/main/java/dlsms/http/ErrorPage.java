@@ -1,0 +1,65 @@
+package dlsms.http;
+
+import dlsms.integration.language.Html;
+import dlsms.integration.language.Language;
+import dlsms.integration.language.Translations;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Shows an error to somebody who has opened an address in a browser. nginx.conf has the same page for its errors. */
+final class ErrorPage {
+
+    /** The Accept header of a browser's navigation. Old Java programs also ask for HTML first, followed by image/gif. */
+    private static final Pattern NAVIGATION = Pattern.compile("text/html(?!, image/gif)");
+
+    private static final String KEY = "error-page";
+
+    /** The page needs no other file, because a node that is starting or stopping serves none. */
+    private static final String HTML = """
+            <!doctype html><html lang="%s" dir="%s"><meta name="viewport" content="width=device-width">
+            <meta name="color-scheme" content="light dark"><title>%s</title>
+            <main style="font-family:system-ui,sans-serif;max-width:36em;margin:3em auto;padding:0 1em">
+            <h1>%s</h1><p><a href="/">%s</a></p><p lang="en"><small>%s: %s</small></p></main></html>
+            """;
+
+    private final Supplier<Translations> translations;
+
+    ErrorPage(Supplier<Translations> translations) {
+        this.translations = translations;
+    }
+
+    /** Makes this page the format of a request's errors, if the request is a browser's navigation. */
+    void offer(RoutingContext context) {
+        String accepted = context.request().getHeader(HttpHeaders.ACCEPT);
+        if (accepted != null && NAVIGATION.matcher(accepted).lookingAt()) {
+            context.put(KEY, this);
+        }
+    }
+
+    static boolean isWanted(RoutingContext context) {
+        return context.get(KEY) != null;
+    }
+
+    /** @param detail the text that a program would get */
+    static void send(RoutingContext context, int status, String detail) {
+        Language language = context.<ErrorPage>get(KEY).translations.get().choose(PageTemplates.preferred(context));
+        String page = HTML.formatted(
+                Html.escaped(language.tag()),
+                text(language, "language:direction"),
+                text(language, "app:name"),
+                text(language, status == 404 ? "app:not-found" : "app:not-shown"),
+                text(language, "app:start-page"),
+                status,
+                Html.escaped(detail));
+        context.response()
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .putHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
+        Responses.send(context, status, StaticPages.type("error.html"), EncodedMessage.of(page));
+    }
+
+    private static String text(Language language, String key) {
+        return Html.escaped(language.texts().get(key).general());
+    }
+}

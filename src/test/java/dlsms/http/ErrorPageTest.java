@@ -1,0 +1,60 @@
+package dlsms.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ErrorPageTest {
+
+    private static final String BROWSER = "text/html,application/xhtml+xml,*/*;q=0.8";
+
+    private WebNode node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.withSampleData(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void browserGetsEachErrorAsAPageInItsLanguage() {
+        assertPage("/nothing", 404, "Diese Seite gibt es nicht.");
+        assertPage("/v1/seats:export", 401, "Zur Startseite");
+        node.port().refuseNewCalls();
+        assertPage("/staff", 503, "kann gerade nicht angezeigt werden");
+    }
+
+    @Test
+    void inputInAnErrorStaysText() {
+        var page = node.send(node.byStaff("/v1/seats:export?%3Cscript%3E=1").header("Accept", BROWSER));
+
+        assertThat(page.body()).contains("&lt;script").doesNotContain("<script");
+    }
+
+    @Test
+    void programsStillGetJson() {
+        for (String accepted : List.of("*/*", "application/json, text/html", "text/html, image/gif, image/jpeg")) {
+            assertThat(node.send(node.request("/nothing").header("Accept", accepted))
+                            .body())
+                    .isEqualTo("{\"error\":\"Not found\"}");
+        }
+    }
+
+    private void assertPage(String path, int status, String text) {
+        var page = node.send(node.request(path).headers("Accept", BROWSER, "Accept-Language", "de"));
+
+        assertThat(page.statusCode()).isEqualTo(status);
+        assertThat(page.headers().firstValue("Content-Type")).hasValue("text/html; charset=utf-8");
+        assertThat(page.body()).contains("<html lang=\"de\"", text);
+    }
+}
