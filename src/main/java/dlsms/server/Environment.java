@@ -16,6 +16,8 @@ final class Environment {
      */
     static final String JWT_SECRET = PREFIX + "JWT_SECRET";
 
+    static final String LOG_FORMAT = PREFIX + "LOG_FORMAT";
+
     /** Variables that only the scripts and the command-line tool use. A node ignores them. */
     static final Set<String> NOT_OPTIONS = Set.of(
             JWT_SECRET,
@@ -24,6 +26,7 @@ final class Environment {
             PREFIX + "COLLECTOR",
             PREFIX + "JAVA_OPTS",
             PREFIX + "LOG_LEVEL",
+            LOG_FORMAT,
             PREFIX + "CLUSTER_DIR",
             PREFIX + "NODES",
             PREFIX + "TOKEN_FILE",
@@ -34,9 +37,13 @@ final class Environment {
     /**
      * Returns the options that the variables set. Empty variables count as unset.
      *
-     * @throws FatalCondition if an unknown variable starts with {@code DLSMS_}
+     * @throws FatalCondition if an unknown variable starts with {@code DLSMS_}, or the log format is unknown
      */
     static Map<NodeOption, String> options(Map<String, String> variables) {
+        String format = variables.getOrDefault(LOG_FORMAT, "");
+        if (!format.matches("text|json|")) {
+            throw FatalCondition.usage(LOG_FORMAT + " must be text or json, not '" + format + "'");
+        }
         Map<NodeOption, String> values = new EnumMap<>(NodeOption.class);
         new TreeMap<>(variables).forEach((variable, value) -> {
             if (variable.startsWith(PREFIX) && !NOT_OPTIONS.contains(variable)) {

@@ -3,10 +3,12 @@ package dlsms.server;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
 import java.util.Optional;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -16,7 +18,7 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Configures logging: one key=value line per event on stderr, because stdout is reserved for the READY line. The
+ * Configures logging: one key=value or JSON line per event on stderr, because stdout is reserved for the READY line. The
  * configuration is in code, because loading a Logback file would slow startup noticeably.
  */
 public final class LogLines implements SLF4JServiceProvider {
@@ -71,9 +73,8 @@ public final class LogLines implements SLF4JServiceProvider {
     }
 
     private ConsoleAppender<ILoggingEvent> stderr() {
-        var encoder = new PatternLayoutEncoder();
+        Encoder<ILoggingEvent> encoder = "json".equals(System.getenv(Environment.LOG_FORMAT)) ? json() : text();
         encoder.setContext(context);
-        encoder.setPattern(PATTERN);
         encoder.start();
         var appender = new ConsoleAppender<ILoggingEvent>();
         appender.setContext(context);
@@ -81,6 +82,24 @@ public final class LogLines implements SLF4JServiceProvider {
         appender.setEncoder(encoder);
         appender.start();
         return appender;
+    }
+
+    private static Encoder<ILoggingEvent> text() {
+        var encoder = new PatternLayoutEncoder();
+        encoder.setPattern(PATTERN);
+        return encoder;
+    }
+
+    private static Encoder<ILoggingEvent> json() {
+        var encoder = new JsonEncoder();
+        encoder.setWithFormattedMessage(true);
+        encoder.setWithMessage(false);
+        encoder.setWithArguments(false);
+        encoder.setWithSequenceNumber(false);
+        encoder.setWithNanoseconds(false);
+        encoder.setWithContext(false);
+        encoder.setWithMDC(false);
+        return encoder;
     }
 
     private static Level wanted() {

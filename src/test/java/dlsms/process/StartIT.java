@@ -2,6 +2,7 @@ package dlsms.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how nodes and tools start, and what they print. */
 @Tier.All
@@ -66,6 +68,27 @@ class StartIT {
                 "start-g1",
                 List.of("/usr/bin/env", "DLSMS_COLLECTOR=g1", "DLSMS_HEAP=64m", options),
                 node -> assertThat(log).content().contains("Using G1"));
+    }
+
+    @Test
+    void logCanBeJsonLines() throws IOException {
+        startAlone(
+                "start-json",
+                List.of("/usr/bin/env", "DLSMS_LOG_FORMAT=json"),
+                node -> assertThat(node.tailOfLog(100).strip().lines().dropWhile(StartIT::isOfTheScript))
+                        .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                        .allMatch(line -> line.has("timestamp") && line.has("level"))
+                        .anyMatch(line ->
+                                line.get("formattedMessage").getAsString().startsWith("event=ready node=n1 ")));
+    }
+
+    @Test
+    void unknownLogFormatIsRefused(@TempDir Path data) {
+        var refused = Tool.run(
+                "bin/dlsms-node", List.of("--id", "n1", "--data", data.toString()), Map.of("DLSMS_LOG_FORMAT", "xml"));
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.output()).contains("DLSMS_LOG_FORMAT must be text or json, not 'xml'");
     }
 
     @Test
