@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 # For bin/check-servers: the server of docs/running/one-server.md is lost, and a new one gets its encrypted backup.
 
 restore=/usr/lib/dlsms/bin/restore
@@ -61,6 +61,12 @@ check_other_data_folder() {
 }
 
 check_lost_disk() {
+  servers=(lib1)
+  start_machines
+  cp "$work"/packages/old/*.deb "$work/machines/lib1/root/root/"
+  follow_page one-server
+  began=$SECONDS
+  check_reservation lib1 127.0.0.1
   replace_server
   must "$(<"$(step_for 'lib1, lost')")"
   await "the new server has the reservation" has_reservation
