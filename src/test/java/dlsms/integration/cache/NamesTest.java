@@ -58,7 +58,10 @@ class NamesTest {
         assertThat(uri.isSsl()).isTrue();
         assertThat(List.of(uri.getHost(), uri.getPort(), uri.getDatabase()))
                 .isEqualTo(List.of("redis.example", 7000, 3));
-        var credentials = uri.getCredentialsProvider().resolveCredentials().block();
+        var credentials = uri.getCredentialsProviderAsync()
+                .resolveCredentialsAsync()
+                .toCompletableFuture()
+                .join();
         assertThat(credentials.getUsername()).isEqualTo("us er");
         assertThat(new String(credentials.getPassword())).isEqualTo("p@ss+w");
         assertThat(List.of(short_.getHost(), short_.getPort(), short_.getDatabase()))
