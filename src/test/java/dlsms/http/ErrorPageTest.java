@@ -1,5 +1,8 @@
 package dlsms.http;
 
+import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
+import java.net.http.HttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -36,7 +39,7 @@ class ErrorPageTest {
 
     @Test
     void inputInAnErrorStaysText() {
-        var page = node.send(node.byStaff("/v1/seats:export?%3Cscript%3E=1").header("Accept", BROWSER));
+        var page = open(node.byStaff("/v1/seats:export?%3Cscript%3E=1").header("Accept", BROWSER));
 
         assertThat(page.body()).contains("&lt;script").doesNotContain("<script");
     }
@@ -50,8 +53,15 @@ class ErrorPageTest {
         }
     }
 
+    // Doesn't use WebNode.send, which compares the response with the OpenAPI document for programs.
+    private static HttpResponse<String> open(HttpRequest.Builder request) {
+        try (var browser = HttpClient.newHttpClient()) {
+            return browser.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+        }
+    }
+
     private void assertPage(String path, int status, String text) {
-        var page = node.send(node.request(path).headers("Accept", BROWSER, "Accept-Language", "de"));
+        var page = open(node.request(path).headers("Accept", BROWSER, "Accept-Language", "de"));
 
         assertThat(page.statusCode()).isEqualTo(status);
         assertThat(page.headers().firstValue("Content-Type")).hasValue("text/html; charset=utf-8");

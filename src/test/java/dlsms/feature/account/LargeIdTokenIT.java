@@ -37,7 +37,7 @@ class LargeIdTokenIT {
             String site = "http://127.0.0.1:" + nginx.httpPort();
             var stored = new ArrayList<Integer>();
             for (int chars = 1_500; chars < 3_000; chars += 100) {
-                campus.knows(Map.of("uid", "a.meyer", "displayName", "Ada Meyer", "groups", "g".repeat(chars)));
+                campus.knows(Map.of("uid", "s" + chars, "displayName", "Ada Meyer", "groups", "g".repeat(chars)));
                 cookies.clear();
 
                 assertThat(follow(node, follow(node, follow(node, site + "/sign-in?to=/"))))
