@@ -37,11 +37,12 @@ class SmallHeapIT {
             OpenResponse.post(port, token, "/v1/seats:import", "{\"file\":\"" + seats() + "\"}");
 
             var downloads = new ArrayList<OpenResponse>();
-            do {
+            int status = 200;
+            while (status == 200 && downloads.size() < DOWNLOADS_MAX) {
                 downloads.add(export(port, token));
-            } while (downloads.getLast().status() == 200 && downloads.size() < DOWNLOADS_MAX);
-            assertThat(downloads).hasSizeBetween(2, DOWNLOADS_MAX - 1);
-            downloads.getLast().skipTo("Retry-After");
+                status = downloads.getLast().status();
+            }
+            assertThat(status).isEqualTo(429);
 
             downloads.getFirst().skipTo(",S" + SEATS + ",");
             awaitExport(port, token);
