@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Shows an error to somebody who has opened an address in a browser. nginx.conf has the same page for its errors. */
 final class ErrorPage {
 
-    /** The Accept header of a browser's navigation. Old Java programs also ask for HTML first, followed by image/gif. */
+    /** A browser's Accept header for a page. Old Java programs also ask for HTML first, followed by image/gif. */
     private static final Pattern NAVIGATION = Pattern.compile("text/html(?!, image/gif)");
 
     private static final String KEY = "error-page";

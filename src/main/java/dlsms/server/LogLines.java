@@ -18,8 +18,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Configures logging: one key=value or JSON line per event on stderr, because stdout is reserved for the READY line. The
- * configuration is in code, because loading a Logback file would slow startup noticeably.
+ * Configures logging: one key=value or JSON line per event on stderr, because stdout is reserved for the READY line.
+ * The configuration is in code, because loading a Logback file would slow startup noticeably.
  */
 public final class LogLines implements SLF4JServiceProvider {
 

@@ -108,7 +108,8 @@ public final class Nginx implements AutoCloseable {
     }
 
     /**
-     * Starts nginx with the package's script, which uses TLS on both sides. Only the listen addresses and certbot's folder, {@link #files}, are changed.
+     * Starts nginx with the package's script, which uses TLS on both sides. Only the listen addresses and certbot's
+     * folder, {@link #files}, are changed.
      *
      * @param keys a node's key folder, issued for localhost
      * @param settings lines of dlsms.conf

@@ -75,7 +75,7 @@ class StartIT {
         startAlone(
                 "start-json",
                 List.of("/usr/bin/env", "DLSMS_LOG_FORMAT=json"),
-                node -> assertThat(node.tailOfLog(100).strip().lines().dropWhile(StartIT::isOfTheScript))
+                node -> assertThat(node.tailOfLog(100).strip().lines().dropWhile(line -> !line.startsWith("{")))
                         .map(line -> JsonParser.parseString(line).getAsJsonObject())
                         .allMatch(line -> line.has("timestamp") && line.has("level"))
                         .anyMatch(line ->
