@@ -1,11 +1,11 @@
 package dlsms.http;
 
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest;
-import java.net.http.HttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +56,8 @@ class ErrorPageTest {
     // Doesn't use WebNode.send, which compares the response with the OpenAPI document for programs.
     private static HttpResponse<String> open(HttpRequest.Builder request) {
         try (var browser = HttpClient.newHttpClient()) {
-            return browser.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+            return browser.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                    .join();
         }
     }
 
