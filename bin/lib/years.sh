@@ -50,7 +50,12 @@ prepare_years() { # where the guide's block for email runs
   await "a student is created" create_student
 }
 
-create_student() { token=$(on lib1 'cat /var/lib/dlsms/operator-token') call POST /v1/users "{$student,\"name\":\"Y\"}"; }
+# Nobody can register in a strict installation, and a created account is staff at first.
+create_student() {
+  token=$(on lib1 'cat /var/lib/dlsms/operator-token')
+  call POST /v1/users "{$student,\"name\":\"Y\"}" || true # an earlier attempt may have created it
+  call PATCH /v1/users/student:Y1 '{"role":"STUDENT"}'
+}
 
 move_servers_to() { # day
   local machine
@@ -59,7 +64,9 @@ move_servers_to() { # day
   for machine in "${servers[@]}"; do on "$machine" 'systemctl stop dlsms-front dlsms'; done
   clock_variables | sed 's/^/export /' >"$work/machines/admin/root/etc/profile.d/clock.sh"
   for machine in "${servers[@]}"; do
-    clock_variables >>"$work/machines/$machine/root/etc/dlsms/dlsms.conf"
+    # The offset is in a file, because nginx clears the environment of its workers.
+    clock_variables | grep -v '^FAKETIME=' >>"$work/machines/$machine/root/etc/dlsms/dlsms.conf"
+    echo "+${days}d" >"$work/machines/$machine/root/etc/faketimerc"
     on "$machine" 'systemctl start --no-block dlsms dlsms-front'
   done
 }
@@ -153,7 +160,7 @@ check_years_of_compose() {
   start_mail_server 192.0.2.1 nsenter -t "$engine_pid" --net --pid
   follow email "$use_mail_server"
   await_healthy
-  call "$(compose exec -T n1 cat /data/operator-token)" /v1/users "{$student,\"name\":\"Y\"}" >/dev/null
+  student='"student_id":"S1","password":"a good password"' # from create_keys
   check_day_of_compose 100
   renew_front_when_told 385 1
   check_day_of_compose 400
