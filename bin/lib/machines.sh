@@ -2,7 +2,7 @@
 # For bin/check-servers: simulates Debian machines with namespaces. All their files are under $work.
 
 debian_release=trixie
-groups=$(findmnt -n -t cgroup2 -o TARGET | head -1)/dlsms-servers
+groups=$(findmnt -n -t cgroup2 -o TARGET | head -1)/dlsms-servers-$(cksum <<<"$home" | cut -d ' ' -f 1) # one per checkout
 
 # The packages that the machines install. They are downloaded in advance, because the machines have no network access.
 to_install=(nginx nftables adduser prometheus postgresql age faketime)
