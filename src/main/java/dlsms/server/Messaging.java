@@ -39,6 +39,7 @@ final class Messaging implements AutoCloseable {
     private final CloseableStack parts = new CloseableStack();
     private final BounceTokens tokens;
     private final Optional<MailSender> mail;
+    private final Optional<EmailCodeSender> codes;
     private final Optional<PushSender> push;
     private final Optional<WebhookSender> webhooks;
 
@@ -48,6 +49,7 @@ final class Messaging implements AutoCloseable {
         this.notices = store.notices();
         this.tokens = new BounceTokens(gateway::clusterSecret, gateway::now);
         this.mail = config.mail().map(settings -> parts.own(new MailSender(settings, tokens)));
+        this.codes = mail.map(sender -> parts.own(new MailedCodes(sender, gateway::translations)));
         this.push = config.site()
                 .filter(site -> !config.pushServices().names().isEmpty())
                 .map(site -> parts.own(new PushSender(gateway, config.pushServices(), site)));
@@ -66,7 +68,7 @@ final class Messaging implements AutoCloseable {
 
     /** Returns the sender of confirmation codes, or empty if email is not configured. */
     Optional<EmailCodeSender> codes() {
-        return mail.map(sender -> new MailedCodes(sender, gateway::translations));
+        return codes;
     }
 
     /** Returns the push notification sender, or empty if push is not configured. */

@@ -73,6 +73,11 @@ public final class Accounts {
         this.lists = new AccountLists(gateway);
     }
 
+    /** Sends the emails that are still held back. Call it when the node stops. */
+    public void sendWaitingMails() {
+        passwordMails.sendWaiting();
+    }
+
     /** The data entered to register an account. */
     public record Registration(String studentId, String name, String password) {
 

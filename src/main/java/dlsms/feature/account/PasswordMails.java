@@ -11,6 +11,8 @@ import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,9 @@ final class PasswordMails {
 
     private final Gateway gateway;
     private final OwnerMails mails;
+    // Both are guarded by this.
+    private final List<User> waiting = new ArrayList<>();
+    private boolean isStopping;
 
     PasswordMails(Gateway gateway, OwnerMails mails) {
         this.gateway = gateway;
@@ -42,6 +47,13 @@ final class PasswordMails {
         }
     }
 
+    /** Sends the emails that wait for a language, and lets no later one wait. */
+    synchronized void sendWaiting() {
+        isStopping = true;
+        waiting.forEach(owner -> mails.send(owner, FIRST_PASSWORD));
+        waiting.clear();
+    }
+
     /** Returns whether nobody could ever sign in to the account. */
     private static boolean isUnopened(User user) {
         return user.passwordHash().isEmpty()
@@ -49,13 +61,15 @@ final class PasswordMails {
                 && user.standing().signedOut().isEmpty();
     }
 
-    private void announceFirst(User owner, Instant latest) {
+    private synchronized void announceFirst(User owner, Instant latest) {
         Profile profile = owner.standing().profile();
-        boolean waits = profile.messageLanguage().isEmpty()
+        boolean waits = !isStopping
+                && profile.messageLanguage().isEmpty()
                 && !profile.get(ProfileField.EMAIL).isEmpty()
                 && gateway.has(Behaviour.FALLBACK_LANGUAGES)
                 && gateway.node().clock().instant().isBefore(latest);
         if (waits) {
+            waiting.add(owner);
             CompletableFuture.delayedExecutor(POLL_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> readLanguage(owner, latest));
         } else {
@@ -66,15 +80,19 @@ final class PasswordMails {
     // Takes only the language from the current account, because an intruder may have replaced the address by now.
     private void readLanguage(User owner, Instant latest) {
         gateway.read(Call.bySystem("", READ_TIMEOUT), state -> state.user(owner.id()))
-                .whenComplete((result, error) -> {
-                    if (result instanceof Result.Ok<Optional<User>> read
-                            && read.value().isPresent()) {
-                        String tag = read.value().get().standing().profile().messageLanguage();
-                        Profile profile = owner.standing().profile().withPageLanguage(tag);
-                        announceFirst(owner.with(owner.standing().with(profile)), latest);
-                    } else {
-                        mails.send(owner, FIRST_PASSWORD);
-                    }
-                });
+                .whenComplete((result, error) -> resume(owner, result, latest));
+    }
+
+    private synchronized void resume(User owner, Result<Optional<User>> result, Instant latest) {
+        if (!waiting.remove(owner)) {
+            return;
+        }
+        if (result instanceof Result.Ok<Optional<User>> read && read.value().isPresent()) {
+            String tag = read.value().get().standing().profile().messageLanguage();
+            Profile profile = owner.standing().profile().withPageLanguage(tag);
+            announceFirst(owner.with(owner.standing().with(profile)), latest);
+        } else {
+            mails.send(owner, FIRST_PASSWORD);
+        }
     }
 }

@@ -10,19 +10,22 @@ import dlsms.service.Result;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends the codes with which users confirm their email address or reset their password. Thread-safe. */
-public final class MailedCodes implements EmailCodeSender {
+public final class MailedCodes implements EmailCodeSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailedCodes.class);
 
-    private static final Executor THREADS =
-            task -> Sender.THREADS.newThread(task).start();
+    /** How long a node that stops waits for the emails that are being sent. */
+    private static final Duration CLOSE_WAIT_MAX = Duration.ofSeconds(5);
 
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Sender.THREADS);
     private final MailSender mails;
     private final Supplier<Translations> translations;
 
@@ -44,13 +47,13 @@ public final class MailedCodes implements EmailCodeSender {
                         Result.failed(Failure.Invalid.of(
                                 Failure.Flaw.BAD_VALUE, "email", "The mail server refuses this address"));
                 },
-                THREADS);
+                threads);
     }
 
     @Override
     public void sendToOwner(User owner, String text, Map<String, String> values) {
         Profile profile = owner.standing().profile();
-        THREADS.execute(() -> {
+        threads.execute(() -> {
             boolean isSent = mails.takePermit()
                     && mails.say(
                                     MessageWords.of(translations.get(), owner),
@@ -67,5 +70,17 @@ public final class MailedCodes implements EmailCodeSender {
     @Override
     public boolean isDown() {
         return mails.isAway();
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(CLOSE_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+                threads.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

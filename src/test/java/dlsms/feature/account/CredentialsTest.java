@@ -405,6 +405,18 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
+    void waitingEmailAboutAFirstPasswordIsSentOnceWhenTheNodeStops() {
+        administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
+        redeem("S8", SignIns.code(staff, "S8"));
+        assertThat(node.one.ownerMails).isEmpty();
+
+        node.access.accounts().sendWaitingMails();
+        assertThat(node.one.ownerMails.remove("new@uni.example")).isEqualTo("password-set");
+        node.access.accounts().sendWaitingMails();
+        assertThat(node.one.ownerMails).isEmpty();
+    }
+
+    @Test
     void emailAboutAPasswordFromStaffCannotBeTurnedOff() {
         administrator.ok("PATCH /v1/users/1", "{'messages':'account:none'}");
         User alice = ((Result.Ok<User>) node.one

@@ -86,6 +86,14 @@ class MailWriterTest {
     }
 
     @Test
+    void closingWaitsForAnEmailThatIsBeingSent() {
+        try (var codes = new MailedCodes(sender, Translations::bundled)) {
+            codes.send(SampleLetters.offer(3).reader(), "ann@uni.example", "123456");
+        }
+        assertThat(server.getReceivedMessages()).hasSize(1);
+    }
+
+    @Test
     void resentEmailHasTheSameMessageId() throws Exception {
         String first = arrived(SampleLetters.offer(3)).getMessageID();
 
