@@ -270,7 +270,7 @@ final class ReservationCommand {
                 Optional.empty(),
                 TableFiles.request()
                         .setSkipConflicts(skipConflicts)
-                        .setRemoveMissing(removeMissing)
+                        .setRemoveMissing(removeMissing || removeAllMissing) // an older node knows only this field
                         .setRemoveAllMissing(removeAllMissing));
     }
 

@@ -121,10 +121,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
         var place = new Scope(found.get().branch(), found.get().area());
-        boolean isThere = place.area().isEmpty()
-                || state.seats().stream().anyMatch(place::has)
-                || state.places().isSet(place);
-        return isThere ? decide.apply(found.get()) : Decision.of(Refusal.AREA_UNKNOWN.rejected());
+        return state.hasPlace(place) ? decide.apply(found.get()) : Decision.of(Refusal.AREA_UNKNOWN.rejected());
     }
 
     /**

@@ -6,18 +6,14 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
-import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -61,12 +57,9 @@ public final class HoursImports {
         var cells = job.cells(Calendars.NONE);
         boolean isGrid = HoursGrid.isGrid(file);
         SheetFile.Table table = isGrid ? HoursGrid.prepared(file) : file;
-        List<PlaceHours> hours = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, cells);
+        List<PlaceHours> hours = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, job, cells);
         if (job.skipped().canSkipMore()) { // a place with some of its rows would be checked with the wrong hours
             return new ChangeList().report(table, cells);
-        }
-        if (job.skipped().isAllowed()) {
-            tiePlaces(job, table, hours, cells);
         }
         List<PlaceHours> places =
                 cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
@@ -76,6 +69,7 @@ public final class HoursImports {
         List<PlaceChange> changes = places.stream()
                 .flatMap(place -> preview(job, place, how, cells, displaced).stream())
                 .toList();
+        tieRefusedPlaces(job, table, cells);
         int added = (int) changes.stream()
                 .filter(each -> each.kind() == ImportReport.Kind.ADDED)
                 .count();
@@ -101,31 +95,17 @@ public final class HoursImports {
         return report.done(List.of());
     }
 
-    /**
-     * Lets the rows of a place be refused together. Also refuses a week without a row for a weekday, which would close
-     * that day, if a skipped row with an empty or unknown branch may be the one.
-     */
-    private static void tiePlaces(ImportJob job, SheetFile.Table table, List<PlaceHours> places, TableRows cells) {
-        Set<String> branches = job.read(state -> List.copyOf(state.seats())).stream()
-                .map(seat -> TypedText.key(seat.branch()))
+    /** Lets all rows of a place be skipped if its hours or its time zone are refused. */
+    private static void tieRefusedPlaces(ImportJob job, SheetFile.Table table, TableRows cells) {
+        Set<Scope> refused = table.lines().stream()
+                .filter(line -> job.skipped().hasProblem(line.row()))
+                .map(PlaceTies::placeOf)
                 .collect(Collectors.toSet());
-        SortedMap<DayOfWeek, Integer> strayRows = new TreeMap<>();
         for (SheetFile.Line line : table.lines()) {
-            Scope place = HoursZones.key(new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA)));
-            if (!cells.isSkipped(line)) {
+            Scope place = PlaceTies.placeOf(line);
+            if (refused.contains(place) && !cells.isSkipped(line)) {
                 cells.tie(line, place.toString());
-            } else if (!branches.contains(place.branch())) {
-                HoursTable.weeklyDays(line).forEach(day -> strayRows.putIfAbsent(day, line.row()));
             }
-        }
-        for (PlaceHours place : places) {
-            strayRows.keySet().stream()
-                    .filter(day -> !place.week().isEmpty() && !place.week().containsKey(day))
-                    .findFirst()
-                    .ifPresent(day -> cells.problem(
-                            place.row(),
-                            "",
-                            "this week lacks a day that may be in the skipped row " + strayRows.get(day)));
         }
     }
 

@@ -74,13 +74,15 @@ final class HoursTable {
 
     private final SheetFile.Table table;
     private final TableRows cells;
+    private final PlaceTies ties;
     private final DateCells.Order order;
     private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
     private final Map<Integer, PlaceHours> before = new HashMap<>(); // preceding place, keyed by first row number
     private Optional<PlaceHours> above = Optional.empty();
     private int dayCount;
 
-    private HoursTable(SheetFile.Table table, TableRows cells) {
+    private HoursTable(SheetFile.Table table, ImportJob job, TableRows cells) {
+        this.ties = new PlaceTies(job);
         this.table = table;
         this.cells = cells;
         this.order = DateCells.order(table.lines().stream()
@@ -89,12 +91,12 @@ final class HoursTable {
     }
 
     /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
-    static List<PlaceHours> places(SheetFile.Table table, TableRows cells) {
+    static List<PlaceHours> places(SheetFile.Table table, ImportJob job, TableRows cells) {
         if (table.lines().size() > ROWS_MAX) {
             cells.problem("a table of opening hours has at most " + ROWS_MAX + " rows");
             return List.of();
         }
-        var read = new HoursTable(table.without(HoursZones::isOnlyZone), cells);
+        var read = new HoursTable(table.without(HoursZones::isOnlyZone), job, cells);
         Optional<String> noTimes = read.noTimes();
         if (noTimes.isPresent()) {
             cells.problem(noTimes.get());
@@ -116,6 +118,7 @@ final class HoursTable {
                         SeatTable.BRANCH,
                         "is this the library of the row above? Write it in each row:"
                                 + " without one, a row is for all libraries"));
+        read.ties.tie();
         return List.copyOf(read.places.values());
     }
 
@@ -209,7 +212,7 @@ final class HoursTable {
             above.ifPresent(other -> before.put(line.row(), other));
         }
         above = Optional.of(place);
-        tie(line, key, period);
+        ties.add(line, () -> units(line, period));
         if (open.isEmpty()) {
             return;
         }
@@ -223,22 +226,17 @@ final class HoursTable {
     }
 
     /** A week is replaced as a whole, and so is a date. An unreadable day without digits may be a weekday. */
-    private void tie(SheetFile.Line line, Scope place, Optional<DateCells.Period> period) {
+    private static Stream<String> units(SheetFile.Line line, Optional<DateCells.Period> period) {
         if (period.isPresent()) {
-            Stream.iterate(
+            return Stream.iterate(
                             period.get().first(),
                             date -> !date.isAfter(period.get().last()),
                             date -> date.plusDays(1))
                     .limit(PERIOD_DAYS_MAX + 1)
-                    .forEach(date -> cells.tie(line, place + " " + date));
-        } else if (days(line).stream().flatMapToInt(String::chars).noneMatch(Character::isDigit)) {
-            cells.tie(line, place + " week");
+                    .map(LocalDate::toString);
         }
-    }
-
-    /** Returns the weekdays of a row of weekly hours, and none for a row with dates. */
-    static Set<DayOfWeek> weeklyDays(SheetFile.Line line) {
-        return days(line).isEmpty() ? weekdays(line) : Set.of();
+        boolean isDate = days(line).stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
+        return isDate ? Stream.empty() : Stream.of("week");
     }
 
     private static DayRows.Row row(SheetFile.Line line, int days, OpenCells.Open open, String reason) {

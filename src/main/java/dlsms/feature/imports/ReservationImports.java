@@ -53,7 +53,7 @@ public final class ReservationImports {
      * @param skipConflicts whether to leave out future rows that break a rule
      * @param removeMissing whether to delete reservations that were imported before their end and that the file lacks
      *     in its period
-     * @param removeAllMissing whether to delete them outside its period too
+     * @param removeAllMissing whether to also delete those outside its period that have not begun
      */
     public record Choices(boolean skipConflicts, boolean removeMissing, boolean removeAllMissing) {
 
@@ -114,7 +114,12 @@ public final class ReservationImports {
     private record Preview(NewReservations rows, List<StoredReservation> withdrawn, ImportReport report) {}
 
     /** @param isOutside whether it lies outside the period from the file's first start to its last end */
-    private record Missing(StoredReservation stored, boolean isOutside, boolean isDeleted) {}
+    private record Missing(StoredReservation stored, boolean isOutside, boolean isDeleted) {
+
+        boolean isKeptOutside() {
+            return isOutside && !isDeleted;
+        }
+    }
 
     private Preview preview(ImportJob job, SheetFile.Table table, ReservationData known, Instant now, Choices choices) {
         var cells = job.cells(known.calendars());
@@ -154,11 +159,10 @@ public final class ReservationImports {
                 "that are older than the " + known.retention().days() + " days for which history is kept");
         String counted = without(kept.size() - uncounted.size(), "of days that are in the totals already");
         String assumed = reader.hasStatus() ? "" : ", without a status column, so new rows count as confirmed";
-        Stream<ImportReport.Change> absent = missing.stream().map(each -> missing(each, known));
         return new Preview(
                 rows,
                 withdrawn,
-                report(table, tooOld + counted + assumed, rows, absent.toList(), cells)
+                report(table, tooOld + counted + assumed, rows, missing, known, cells)
                         .with(review));
     }
 
@@ -191,13 +195,16 @@ public final class ReservationImports {
         // A row that was skipped for an overlap must not replace the row that was imported instead.
         for (StoredReservation each :
                 rows.match(stored -> known.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
+            boolean isOutside = each.end() <= first.start() || each.start() >= until;
+            // A file of upcoming bookings says nothing about those that have begun outside its period.
+            boolean hasBegunOutside = each.start() <= Micros.of(now)
+                    && (isOutside || each.start() < first.start() && each.end() > Micros.of(now));
             boolean isMissing = skipped.canFindMissing()
                     && each.wasOpen()
                     && each.isReplaceable()
-                    && each.end() > Math.min(first.start(), Micros.of(now))
+                    && !hasBegunOutside
                     && branches.contains(known.seatOf(each).branch())
                     && !totals.include(known.seatOf(each), each.slot());
-            boolean isOutside = each.end() <= first.start() || each.start() >= until;
             boolean isDeleted = isMissing && (choices.removeAllMissing() || choices.removeMissing() && !isOutside);
             if (isMissing) {
                 missing.add(new Missing(each, isOutside, isDeleted));
@@ -206,7 +213,6 @@ public final class ReservationImports {
                 rows.keep(each);
             }
         }
-        missing.sort(Comparator.comparing(Missing::isOutside)); // those that are deleted must be among the listed ones
         return missing;
     }
 
@@ -229,7 +235,8 @@ public final class ReservationImports {
             SheetFile.Table table,
             String remark,
             NewReservations rows,
-            List<ImportReport.Change> missing,
+            List<Missing> missing,
+            ReservationData known,
             TableRows cells) {
         Map<Boolean, List<ReservationRow>> byChanged = rows.pending()
                 .sorted(Comparator.comparing(ReservationRow::row))
@@ -238,10 +245,14 @@ public final class ReservationImports {
         List<ReservationRow> added = byChanged.get(false);
         Stream<ImportReport.Change> written =
                 Stream.concat(changed.stream(), added.stream()).map(each -> change(each, rows.earlier(each)));
+        Map<Boolean, List<Missing>> byKept =
+                missing.stream().collect(Collectors.partitioningBy(Missing::isKeptOutside));
+        Stream<ImportReport.Change> first = byKept.get(false).stream().map(each -> missing(each, known));
+        Stream<ImportReport.Change> last = byKept.get(true).stream().map(each -> missing(each, known));
         return ImportReport.checked(
                 table.format() + remark,
                 table.ignored(),
-                Stream.concat(missing.stream(), written)
+                Stream.concat(Stream.concat(first, written), last)
                         .limit(ImportReport.SHOWN_MAX)
                         .toList(),
                 new ImportReport.Counts(

@@ -52,9 +52,7 @@ record RuleImports(Gateway gateway, ImportQueue queue) {
             String title =
                     target.title() + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
             Map<String, String> before = stored.getOrDefault(target, Map.of());
-            if (!job.skipped().isEmpty() && !wanted.keySet().containsAll(before.keySet())) {
-                cells.problem(set.row(), "", target.title() + " would lose a rule that may be in a skipped row");
-            } else if (changes.compare(set.row(), title, before, wanted)) {
+            if (changes.compare(set.row(), title, before, wanted)) {
                 commands.add(command);
                 refusal(job, command).ifPresent(why -> cells.problem(set.row(), "", target.title() + ": " + why));
             }

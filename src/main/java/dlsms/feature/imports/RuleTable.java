@@ -28,7 +28,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,6 +57,7 @@ final class RuleTable {
     private final ImportJob job;
     private final TableRows cells;
     private final DayRangeCells dates;
+    private final PlaceTies ties;
     private final Map<Scope, Scope> storedNames = new HashMap<>();
     private final Map<Target, RuleSet> sets = new LinkedHashMap<>();
     private boolean hasSeenBranch;
@@ -87,6 +87,7 @@ final class RuleTable {
         this.job = job;
         this.cells = cells;
         this.dates = new DayRangeCells(table, cells);
+        this.ties = new PlaceTies(job);
     }
 
     /** Returns the sets of rules in a table. Problems are reported to {@code cells}. */
@@ -102,7 +103,9 @@ final class RuleTable {
             if (!cells.isSkipped(line) && read.sets.size() <= PlaceRecord.NUMBERS_MAX) { // the caller reports the limit
                 read.command(line).ifPresent(command -> read.add(line, command));
             }
+            read.previous = Optional.of(line);
         }
+        read.ties.tie();
         return read.sets;
     }
 
@@ -131,18 +134,15 @@ final class RuleTable {
         } else {
             number(line, rule).ifPresent(value -> values.put(rule, value));
         }
-        var terms = new RuleTerms(
-                texts,
-                days(line),
-                weekdays(line),
-                cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse(""));
+        String explanation = cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse("");
+        int problemsBeforeDays = cells.problemCount();
+        var terms = new RuleTerms(texts, days(line), weekdays(line), explanation);
+        if (cells.problemCount() > problemsBeforeDays
+                || terms.days().stream().anyMatch(days -> days.last().isBefore(days.first()))) {
+            ties.markDaysUnknown(line);
+        }
         var typed = new SetBookingRules(scope(line), values, terms);
-        Scope scope = typed.scope();
-        cells.tie(
-                line,
-                Stream.of(scope.branch(), scope.area(), scope.group())
-                                .map(TypedText::key)
-                                .toList() + " " + terms.days() + new TreeSet<>(terms.weekdays()));
+        ties.add(line, () -> Stream.of(TypedText.key(typed.scope().group()) + " " + terms.days() + terms.weekdays()));
         return cells.problemCount() == problems ? checked(line, typed) : Optional.empty();
     }
 
@@ -199,6 +199,7 @@ final class RuleTable {
     }
 
     private Scope scope(SheetFile.Line line) {
+        int problems = cells.problemCount();
         String branch = line.cell(SeatTable.BRANCH);
         if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
             cells.problem(line, SeatTable.BRANCH, "repeat the branch in each row, and put rules for all seats first");
@@ -208,7 +209,10 @@ final class RuleTable {
                             line, column, "repeat this cell in each row, or put the more general rules first"));
         }
         hasSeenBranch |= !branch.isEmpty();
-        previous = Optional.of(line);
+        if (cells.problemCount() > problems) {
+            ties.markPlaceUnknown(line);
+            ties.markDaysUnknown(line);
+        }
         return new Scope(
                 branch,
                 cells.text(line, SeatTable.AREA, any -> Optional.empty()).orElse(""),

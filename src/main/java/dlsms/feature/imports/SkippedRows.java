@@ -19,7 +19,7 @@ final class SkippedRows {
     private static final int ROUNDS_MAX = 20;
 
     /** Only invalid periods in a table of opening hours can reach this limit. */
-    private static final int TIES_MAX = 500_000;
+    static final int TIES_MAX = 500_000;
 
     private final boolean isAllowed;
     private final SortedMap<Integer, ImportReport.Problem> skipped = new TreeMap<>();
@@ -47,6 +47,11 @@ final class SkippedRows {
 
     boolean has(SheetFile.Line line) {
         return skipped.containsKey(line.row());
+    }
+
+    /** Returns whether this round has found a problem in the row. */
+    boolean hasProblem(int row) {
+        return found.containsKey(row);
     }
 
     /** Records that the table consists of the rows that an earlier import has skipped. */

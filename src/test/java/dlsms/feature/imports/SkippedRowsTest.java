@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports the valid rows of each kind of table, and then the corrected file of the others. */
 class SkippedRowsTest {
@@ -126,6 +129,29 @@ class SkippedRowsTest {
     }
 
     @Test
+    void keptBookingsOutsideThePeriodAreListedLast() {
+        String ends = BOOKINGS + booking("S2021001", "R1", 4, ",") + booking("S2021001", "R1", 7, ",");
+        tables.take("reservations", ends + booking("S2021001", "R1", 2, ",") + booking("S2021001", "R1", 5, ","));
+        assertThat(tables.take("reservations", ends + booking("S2021001", "R1", 6, ",")))
+                .containsSubsequence(day(5) + " 09:00, kept", "ADDED", "period, kept");
+    }
+
+    @Test
+    void runningStayThatBeganBeforeTheFilesPeriodIsNotMissing() {
+        String running = booking("S2021001", "R1", 2, ",");
+        tables.take("reservations", BOOKINGS + running);
+        node.one.clock.forward(
+                Duration.between(node.one.gateway.now(), day(2).atTime(10, 0).toInstant(ZoneOffset.UTC)));
+        tables = new TableCalls(JsonCalls.staff(node));
+        for (String next : List.of(
+                booking("S2021002", "R2", 3, ","),
+                booking("S2021002", "R2", 2, ",").replace("09:00", "10:30") + booking("S2021002", "R2", 3, ","))) {
+            assertThat(tables.take("reservations", BOOKINGS + next, "remove_all_missing"))
+                    .contains("\"missing\":0", "\"done\":true");
+        }
+    }
+
+    @Test
     void fileOfAnotherProductIsRecognisedAndMappedAgain() {
         String mapping = SKIP + ",'encoding':'windows-1252','fixed_values':{'branch':'Oak'}";
         String table = "Report\nSpace Name;From Date;From Time;To Time;Status;Notes\n" + "R1;" + day(-3)
@@ -198,23 +224,53 @@ class SkippedRowsTest {
                 .singleElement()
                 .asString()
                 .contains("2040-12-24");
+    }
 
-        String mistyped = titles + "Elm,Mo,9:00,12:00\nEml,Tu,9:00,12:00\nOak,Mo-Fr,9:00,12:00";
-        assertThat(skippedRows(take("openingHours", mistyped, SKIP))).containsExactly(2, 3);
-        assertThat(tables.rows("openingHours")).contains("Elm,,TUESDAY,09:00,17:00,,");
+    @ParameterizedTest
+    @ValueSource(strings = {"Oak,Hlal", "Oka,Hall", ",Hall"})
+    void hoursOfAnUnknownPlaceAreSkippedWithAllThatTheyMayBelongTo(String typo) {
+        String table = "branch,area,day,opens,closes\nOak,Hall,Mo-Su,8:00,12:00\n" + typo + ",Mo,14:00,18:00\n"
+                + "Oak,Hall,2040-12-31,8:00,12:00\n" + typo + ",2040-12-31,14:00,16:00\nOak,Hall,2040-12-24,closed,";
+        JsonObject report = take("openingHours", table, SKIP);
+        assertThat(skippedRows(report)).containsExactly(2, 3, 4, 5);
+        tables.take("openingHours", file(report).replace("\"\",", ",").replace("\n" + typo, "\nOak,Hall"));
+        assertThat(tables.rows("openingHours"))
+                .filteredOn(row -> row.startsWith("Oak,Hall"))
+                .hasSize(11);
     }
 
     @Test
-    void rulesOfAPlaceAreSkippedTogetherAndNoneIsRemoved() {
-        String titles = "branch,rule,value\n";
-        tables.take("bookingRules", titles + "Elm,minutes_max,60\nElm,away_minutes,9");
-        String table = titles
-                + ",minutes_min,15\nOak,minutes_max,60\nOak,away_minutes,many\nElm,minutes_max,90\nEml,away_minutes,9";
+    void hoursThatMayContinueTheRowAboveAreSkippedWithIt() {
+        for (String closes : List.of("18:00", "late")) {
+            String table = "branch,day,opens,closes\nOak,Mo,8:00,18:00\n,Tu,8:00," + closes;
+            assertThat(skippedRows(take("openingHours", table, SKIP))).containsExactly(2, 3);
+        }
+    }
+
+    @Test
+    void rulesOfAPlaceAreSkippedTogether() {
+        String table = "branch,rule,value\n,minutes_min,15\nOak,minutes_max,60\nOak,away_minutes,many\n"
+                + "Elm,minutes_max,90";
+        assertThat(skippedRows(take("bookingRules", table, SKIP))).containsExactly(3, 4);
+    }
+
+    @Test
+    void ruleOfAnUnknownPlaceIsSkippedWithAllSetsThatItMayBelongTo() {
+        String table = "branch,group,rule,value\nOak,,minutes_max,60\nOak,,minutes_min,15\nOka,,away_minutes,9\n"
+                + "Oak,guests,minutes_max,30";
         JsonObject report = take("bookingRules", table, SKIP);
-        assertThat(skippedRows(report)).containsExactly(3, 4, 5, 6);
-        assertThat(tables.rows("bookingRules")).hasSize(3);
-        tables.take("bookingRules", file(report).replace("many", "5").replace("Eml", "Elm"));
-        assertThat(tables.rows("bookingRules")).hasSize(5);
+        assertThat(skippedRows(report)).containsExactly(2, 3, 4);
+        tables.take("bookingRules", file(report).replace("Oka", "Oak"));
+        assertThat(tables.rows("bookingRules")).hasSize(4);
+    }
+
+    @Test
+    void ruleWithUnknownDaysOrMergedCellsIsSkippedWithAllSetsThatItMayBelongTo() {
+        String valid = "branch,weekdays,rule,value\nElm,,minutes_max,90\nOak,Saturday,minutes_max,60\n";
+        assertThat(skippedRows(take("bookingRules", valid + "Oak,Xyz,away_minutes,9", SKIP)))
+                .containsExactly(3, 4);
+        assertThat(skippedRows(take("bookingRules", valid + ",,away_minutes,9", SKIP)))
+                .containsExactly(2, 3, 4);
     }
 
     @Test

@@ -327,6 +327,11 @@ public final class SeatState {
         return places;
     }
 
+    /** Returns whether a place that {@link PlaceNames#find} has returned exists. An area needs seats or settings. */
+    public boolean hasPlace(Scope place) {
+        return place.area().isEmpty() || seats().stream().anyMatch(place::has) || places().isSet(place);
+    }
+
     /** Returns the reservation, or empty if it doesn't exist or is no longer in memory. */
     public Optional<Reservation> reservation(ReservationId id) {
         return reservations.get(id).map(LiveReservation::reservation);

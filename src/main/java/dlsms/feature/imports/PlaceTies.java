@@ -1,0 +1,101 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.TypedText;
+import dlsms.integration.sheet.SheetFile;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Ties the rows that an import replaces as a unit: a place's week, date or set of rules. A row whose place or days are
+ * unknown is tied to every unit that it may belong to, so the file of skipped rows has whole units. Not thread-safe.
+ */
+final class PlaceTies {
+
+    private final ImportJob job;
+    private final List<Row> rows = new ArrayList<>();
+    private final Map<Scope, Boolean> isKnown = new HashMap<>();
+    private final Set<Integer> unknownPlaces = new HashSet<>();
+    private final Set<Integer> unknownDays = new HashSet<>();
+
+    private record Row(int number, Scope place, Supplier<Stream<String>> days) {}
+
+    PlaceTies(ImportJob job) {
+        this.job = job;
+    }
+
+    /** @param days the keys that tell the row's units from the other units of its place */
+    void add(SheetFile.Line line, Supplier<Stream<String>> days) {
+        if (job.skipped().isAllowed()) {
+            rows.add(new Row(line.row(), placeOf(line), days));
+        }
+    }
+
+    static Scope placeOf(SheetFile.Line line) {
+        return new Scope(TypedText.key(line.cell(SeatTable.BRANCH)), TypedText.key(line.cell(SeatTable.AREA)));
+    }
+
+    void markPlaceUnknown(SheetFile.Line line) {
+        unknownPlaces.add(line.row());
+    }
+
+    void markDaysUnknown(SheetFile.Line line) {
+        unknownDays.add(line.row());
+    }
+
+    /** Declares the ties. Call it after all rows have been read and their problems reported. */
+    void tie() {
+        findUnknownPlaces();
+        Set<String> daysOfAnyPlace = new HashSet<>();
+        Set<Scope> placesOfAnyDays = new HashSet<>();
+        for (Row row : rows) {
+            if (unknownPlaces.contains(row.number())) {
+                row.days()
+                        .get()
+                        .takeWhile(any -> daysOfAnyPlace.size() < SkippedRows.TIES_MAX)
+                        .forEach(daysOfAnyPlace::add);
+            } else if (unknownDays.contains(row.number())) {
+                placesOfAnyDays.add(row.place());
+            }
+        }
+        boolean tiesAll = unknownDays.stream().anyMatch(unknownPlaces::contains);
+        for (Row row : rows) {
+            ImportJob.checkCancelled();
+            row.days()
+                    .get()
+                    .forEach(days -> job.skipped()
+                            .tie(
+                                    row.number(),
+                                    (daysOfAnyPlace.contains(days) ? "any place" : row.place()) + " " + days));
+            if (tiesAll || placesOfAnyDays.contains(row.place())) {
+                job.skipped().tie(row.number(), (tiesAll ? "any place" : row.place()) + " any days");
+            }
+        }
+    }
+
+    /** An invalid row without a branch may continue an earlier row, as happens with merged cells. */
+    private void findUnknownPlaces() {
+        boolean hasSeenBranch = false;
+        for (Row row : rows) {
+            Scope place = row.place();
+            boolean isUnknown = place.branch().isEmpty()
+                    ? !place.area().isEmpty() || hasSeenBranch && job.skipped().hasProblem(row.number())
+                    : !isKnown.computeIfAbsent(place, this::exists);
+            if (isUnknown) {
+                unknownPlaces.add(row.number());
+            }
+            hasSeenBranch |= !place.branch().isEmpty();
+        }
+    }
+
+    private boolean exists(Scope place) {
+        return job.read(
+                state -> state.places().find(place).filter(state::hasPlace).isPresent());
+    }
+}
