@@ -58,11 +58,12 @@ final class DayRangeCells {
                 .filter(moment -> moment.offset().isEmpty()) // the library's date may be a different one
                 .flatMap(MomentCells.Moment::date);
         if (day.isEmpty()) {
-            String why = DateCells.isAmbiguous(cell) ? "' can be two dates" : "' is not a local date";
+            String why = moments.wrongWeekday(cell)
+                    .orElse(DateCells.isAmbiguous(cell) ? "can be two dates" : "is not a local date");
             cells.problem(
                     line,
                     column,
-                    (cell.isEmpty() ? "the date is missing" : "'" + cell + why) + ": write it like 2026-12-24");
+                    (cell.isEmpty() ? "the date is missing" : "'" + cell + "' " + why) + ": write it like 2026-12-24");
         }
         return day;
     }

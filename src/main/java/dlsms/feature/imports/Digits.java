@@ -16,6 +16,9 @@ final class Digits {
     /** Matches an ID that a program stored as a decimal number, such as 1234567.0. */
     private static final Pattern FRACTION = Pattern.compile("([0-9]{4,})[.,]0+");
 
+    /** Matches digits after the apostrophe that keeps a spreadsheet from converting them. */
+    private static final Pattern MARKED_AS_TEXT = Pattern.compile("'[0-9]+");
+
     /** Matches scientific notation. No digit is lost if the number of decimals equals the exponent. */
     private static final Pattern EXPONENT =
             Pattern.compile("([1-9])[.,]([0-9]+)E\\+?0*([0-9]{1,2})", Pattern.CASE_INSENSITIVE);
@@ -64,6 +67,9 @@ final class Digits {
 
     /** Removes formatting that was clearly added by a spreadsheet or program, such as the ".0" in 1234567.0. */
     static String repaired(String id) {
+        if (id.startsWith("'") && MARKED_AS_TEXT.matcher(id).matches()) {
+            return id.substring(1);
+        }
         var fraction = FRACTION.matcher(id);
         if (fraction.matches()) {
             return fraction.group(1);

@@ -7,8 +7,10 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.value.TypedText;
+import dlsms.integration.sheet.OpenCells;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
+import dlsms.integration.sheet.WeekdayColumns;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -46,7 +48,8 @@ public final class HoursImports {
 
     /** Imports the file, unless it contains an error that may not be skipped. */
     public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, How how) {
-        var source = new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote);
+        var source =
+                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote, HoursImports::withNightRemark);
         return queue.submit(
                 call,
                 source.kind(),
@@ -54,6 +57,20 @@ public final class HoursImports {
                 List.of(how),
                 how.onlyLook(),
                 job -> source.take(job, table -> take(job, table, how)));
+    }
+
+    /** Names the rows that may lack a "pm". They are no errors, because libraries do open from 08:00 to 2:00. */
+    private static SheetFile.Table withNightRemark(SheetFile.Table table) {
+        List<Integer> rows = table.lines().stream()
+                .filter(line -> OpenCells.mayEndInAfternoon(
+                                line.cell(HoursColumns.OPENS), line.cell(HoursColumns.CLOSES))
+                        || WeekdayColumns.ALL.stream().anyMatch(day -> OpenCells.mayEndInAfternoon(line.cell(day), "")))
+                .map(SheetFile.Line::row)
+                .toList();
+        return rows.isEmpty()
+                ? table
+                : table.remarked("open from the morning until after midnight in row" + (rows.size() == 1 ? " " : "s ")
+                        + SheetFile.listed(rows) + " (for the afternoon, write times such as 17:00)");
     }
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */

@@ -61,6 +61,9 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     private static final Pattern NO_ADDRESS =
             Pattern.compile("[-–—/?.]*|none|null|n/?a|\\\\N|keine|无", Pattern.CASE_INSENSITIVE);
 
+    /** Matches the joined name cells if they have only what databases write for no value. Null is a surname. */
+    private static final Pattern NO_NAME = Pattern.compile("(?:NULL|\\\\N){1,3}");
+
     private final int codeDays;
     private final Optional<AccountDates> dates;
 
@@ -133,6 +136,10 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     @Override
     public SheetFile.Line repaired(SheetFile.Line line) {
         SheetFile.Line repaired = line.with(ID, Digits.repaired(line.cell(ID)));
+        if (NO_NAME.matcher(line.cell(NAME) + line.cell(FIRST) + line.cell(LAST))
+                .matches()) {
+            repaired = repaired.with(NAME, "").with(FIRST, "").with(LAST, "");
+        }
         for (ProfileField field : ProfileField.values()) {
             Column column = PeopleColumns.of(field);
             String cell = line.cell(column);

@@ -367,13 +367,14 @@ final class ReservationTable {
         return moment;
     }
 
-    private static String unreadable(String cell, String kind, String example) {
+    private String unreadable(String cell, String kind, String example) {
         if (MomentCells.lacksYear(cell)) {
             return "'" + cell
                     + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
                     + example;
         }
-        String why = MomentCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind;
+        String why =
+                moments.wrongWeekday(cell).orElse(MomentCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
         return "'" + cell + "' " + why + ": write it like " + example;
     }
 }

@@ -23,6 +23,7 @@ final class SkippedRows {
 
     private final boolean isAllowed;
     private final SortedMap<Integer, ImportReport.Problem> skipped = new TreeMap<>();
+    private List<Integer> shifted = List.of();
     private boolean isFileOfSkippedRows;
     private boolean hasFileProblem;
     private int rounds;
@@ -47,6 +48,21 @@ final class SkippedRows {
 
     boolean has(SheetFile.Line line) {
         return skipped.containsKey(line.row());
+    }
+
+    /** Records the table's shifted rows, except remarks and others that are not read. */
+    void findShifted(SheetFile.Table table) {
+        if (!table.shiftedRows().isEmpty()) {
+            shifted = table.lines().stream()
+                    .map(SheetFile.Line::row)
+                    .filter(table.shiftedRows()::contains)
+                    .toList();
+        }
+    }
+
+    /** Returns the shifted rows that are not skipped yet. */
+    List<Integer> shifted() {
+        return shifted.stream().filter(row -> !skipped.containsKey(row)).toList();
     }
 
     /** Records that the table consists of the rows that an earlier import has skipped. */

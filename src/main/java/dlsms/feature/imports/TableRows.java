@@ -10,6 +10,7 @@ import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.ErrorValues;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.TimeCells;
+import dlsms.integration.sheet.WideRows;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -86,10 +87,11 @@ final class TableRows {
         this(calendars, new SkippedRows(false));
     }
 
-    /** @param skipped receives all problems */
+    /** @param skipped receives all problems, and knows the shifted rows, which are the first problems */
     TableRows(Calendars calendars, SkippedRows skipped) {
         this.calendars = calendars;
         this.skipped = skipped;
+        skipped.shifted().forEach(row -> problem(row, "", WideRows.PROBLEM));
     }
 
     /** Returns whether the row must not be read. It still counts for what is inferred from the whole table. */

@@ -66,6 +66,7 @@ record TableSource(
             skipped.setFileOfSkippedRows();
         }
         SheetFile.Table mapped = prepare.apply(job.mapping().applyTo(table));
+        skipped.findShifted(mapped);
         ImportReport report = work.apply(mapped);
         ByteString file = ByteString.EMPTY;
         while (!report.isValid() && skipped.canSkipMore()) {

@@ -85,15 +85,16 @@ final class CsvRows implements RawRows {
         Matcher unclosed = UNCLOSED_HEADER.matcher(start(text, UNCLOSED_HEADER_CHARS_MAX));
         if (separator == ',' && unclosed.lookingAt()) {
             reader.skip(unclosed.end());
-            if (!visitor.test(row(number++, List.of(unclosed.group(1).split("\",\""))))) {
+            if (!visitor.test(row(number++, List.of(unclosed.group(1).split("\",\"")), false))) {
                 return Optional.empty();
             }
         }
+        boolean canSplitTexts = separator == ',' || separator == ';';
         try (var parser =
                 CSVParser.builder().setReader(reader).setFormat(format).get()) {
             Iterator<CSVRecord> records = parser.iterator();
             while (records.hasNext()
-                    && visitor.test(row(number, Arrays.asList(records.next().values())))) {
+                    && visitor.test(row(number, Arrays.asList(records.next().values()), canSplitTexts))) {
                 reader.startToken();
                 number += 1;
             }
@@ -108,12 +109,12 @@ final class CsvRows implements RawRows {
         }
     }
 
-    private Row row(int number, List<String> cells) {
+    private Row row(int number, List<String> cells, boolean countsFields) {
         var row = new RowBuilder(budget);
         for (int place = 0; place < cells.size(); place++) {
             FileLimit.CELL_CHARS.check(cells.get(place).length());
             row.set(place, CellText.read(cells.get(place)));
         }
-        return row.build(number, false);
+        return row.build(number, false, countsFields ? cells.size() : 0);
     }
 }

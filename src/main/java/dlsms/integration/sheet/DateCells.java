@@ -41,6 +41,7 @@ public final class DateCells {
 
     private static final List<Pattern> WHOLE = patterns(
             "(?<year>[0-9]{4})([-/.])(?<month>[0-9]{1,2})\\2(?<day>[0-9]{1,2})",
+            "(?<year>[0-9]{4})\\.\\s*(?<month>[0-9]{1,2})\\.\\s*(?<day>[0-9]{1,2})\\.?",
             YEAR + "年\\s*(?<month>[0-9]{1,2})月\\s*(?<day>[0-9]{1,2})[日号]?",
             "(?<year>(?:19|20)[0-9]{2})(?<month>[0-9]{2})(?<day>[0-9]{2})",
             "(?<day>[0-9]{1,2})\\.\\s*(?<month>[0-9]{1,2})\\.\\s*" + YEAR,
@@ -324,16 +325,27 @@ public final class DateCells {
      * instead.
      */
     public static String problem(String cell) {
-        String text = clean(cell);
         if (isAmbiguous(cell)) {
             return "'" + cell + "' can be two dates: write it like 2026-12-24";
         }
-        DayNames.Split split = DayNames.split(text);
-        return split.weekday().isEmpty()
-                ? "'" + cell + "' is no date, such as 2026-12-24, and no period, such as 2026-12-24 - 2027-01-01"
-                : date(split.date())
-                        .map(date -> "'" + cell + "' is a "
-                                + date.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH))
-                        .orElse("'" + cell + "' is no date, such as 2026-12-24");
+        String period = DayNames.split(clean(cell)).weekday().isEmpty()
+                ? ", and no period, such as 2026-12-24 - 2027-01-01"
+                : "";
+        return "'" + cell + "' "
+                + actualWeekday(cell, Order.UNKNOWN)
+                        .map(day -> "is a " + day)
+                        .orElse("is no date, such as 2026-12-24" + period);
+    }
+
+    /** Returns the English name of a date's weekday, if the cell names another one. */
+    static Optional<String> actualWeekday(String cell, Order order) {
+        String text = clean(cell);
+        return Stream.concat(Stream.of(text), ForeignDates.translations(text).stream())
+                .flatMap(english -> commonForm(english, order).stream())
+                .filter(typed -> typed.date(0, 0).isEmpty())
+                .flatMap(typed ->
+                        new Typed(typed.year(), typed.month(), typed.day(), Optional.empty()).date(0, 0).stream())
+                .map(date -> date.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH))
+                .findFirst();
     }
 }

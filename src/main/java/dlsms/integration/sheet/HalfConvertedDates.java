@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * Detects a table that was opened by a spreadsheet with another order of day and month. It turns 11/3/2026 into 11
  * March, and leaves 11/16/2026 as text. Such a table has two forms of dates: texts with a number above 12, and
- * converted dates without one. Not thread-safe.
+ * converted dates without one. Also notices short years that may come first. Not thread-safe.
  */
 final class HalfConvertedDates {
 
@@ -24,6 +24,8 @@ final class HalfConvertedDates {
 
     /** Matches the forms whose meaning depends on the spreadsheet's language. */
     private static final Pattern TEXT = Pattern.compile("[0-9]{1,2}[-/][0-9]{1,2}[-/][0-9]{2,4}");
+
+    private static final Pattern SHORT_YEAR = Pattern.compile("[0-9]{2}/[0-9]{1,2}/[0-9]{2}");
 
     private static final int MONTHS = 12;
     private static final int CENTURY_YEARS = 100;
@@ -72,6 +74,26 @@ final class HalfConvertedDates {
         return Optional.of("a spreadsheet may have swapped day and month: " + described(swappable.getFirst())
                 + ", but " + described(texts.getFirst()) + ", which it could not convert. Import the original file"
                 + " without saving it in a spreadsheet, or check the dates and write them all like 2026-12-24");
+    }
+
+    /** Returns a remark if dates such as 26/11/03 may begin with the year, which varies less than the day. */
+    String yearRemark() {
+        List<String> texts = firstRows.keySet().stream()
+                .filter(SHORT_YEAR.asMatchPredicate())
+                .toList();
+        long firsts =
+                texts.stream().map(text -> text.substring(0, 2)).distinct().count();
+        long lasts = texts.stream()
+                .map(text -> text.substring(text.length() - 2))
+                .distinct()
+                .count();
+        if (firsts > lasts || DateCells.order(texts) != DateCells.Order.DAY_FIRST) {
+            return "";
+        }
+        return DateCells.date(texts.getFirst(), DateCells.Order.DAY_FIRST)
+                .map(date -> ", with '" + texts.getFirst() + "' read as " + date
+                        + " (if the year comes first, write it with four digits)")
+                .orElse("");
     }
 
     /** A spreadsheet that expects the year first reads 11/3/26 as 26 March 2011. */

@@ -23,6 +23,7 @@ final class HolidayWords {
             words("\\b(?:(?:extended|reduced|short|shortened|limited|special|holiday|regular|normal|opening) hours"
                     + "|\\w*öffnungszeit\\w*|(?:not|nicht) (?:closed|geschlossen)|no closure|keine schließung"
                     + "|(?:library|bibliothek) (?:is |remains |stays |ist |bleibt )?(?:open|geöffnet)(?! again)"
+                    + "|(?:re-?)?opens? after (?:\\w+ ){0,2}(?:closure|shutdown)"
                     + "|half[ -]day|halbtag\\w*|early clos\\w+|clos\\w+ early)\\b|半天|提前闭馆|延长开放|不闭馆|不放假");
 
     static final Pattern TIMES_OF_DAY =

@@ -44,7 +44,8 @@ public final class MomentCells {
     /** Matches a time anywhere in a cell, as in "09:00 - Tuesday 03 November 2026" or "… 2026 klo 9.00". */
     private static final Pattern ANY_TIME = Pattern.compile(
             "(?<before>[上下]午|午[前後]|오[전후])? ?(?<![0-9.:+])(?<hour>[0-9]{1,2})(?:[:.]| ?h ?)(?<minute>[0-9]{2})"
-                    + "(?:[:.][0-5][0-9])?(?![.:]?[0-9])(?: ?(?<after>[ap])\\.? ?m\\b\\.?)?",
+                    + "(?:[:.][0-5][0-9](?:\\.[0-9]{3,9})?)?(?![.:]?[0-9])"
+                    + "(?: ?(?<after>[ap])\\.? ?m\\b\\.?)?",
             Pattern.CASE_INSENSITIVE);
 
     private static final Set<String> AFTERNOON = Set.of("下午", "午後", "오후");
@@ -90,6 +91,19 @@ public final class MomentCells {
     /** Returns whether the cell's date could be two dates. */
     public static boolean isAmbiguous(String cell) {
         return DateCells.isAmbiguous(datePart(cell));
+    }
+
+    /** Returns the cause, as a phrase after the quoted cell, if its weekday doesn't fit its date. */
+    public Optional<String> wrongWeekday(String cell) {
+        String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        Stream<String> withoutTime = ANY_TIME.matcher(text.length() > CELL_CHARS_MAX ? "" : text)
+                .results()
+                .map(time -> text.substring(0, time.start()) + " " + text.substring(time.end()));
+        return Stream.concat(Stream.of(datePart(text)), withoutTime)
+                .map(day -> LOOSE_ENDS.matcher(day).replaceAll(""))
+                .flatMap(day -> DateCells.actualWeekday(day, order).stream())
+                .map(weekday -> "has the wrong weekday, because that date is a " + weekday)
+                .findFirst();
     }
 
     /** Returns whether the cell's date has a weekday but no year, as in "Tue, 11/03 9:00 AM". */

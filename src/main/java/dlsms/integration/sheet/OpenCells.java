@@ -54,6 +54,7 @@ public final class OpenCells {
                     + "|(?<=[:.][0-9]{2})\\s+(?=[0-9]{1,2}[:.][0-9]{2}\\s*[-–—])", // two lines in one cell
             Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern HALF = Pattern.compile("a\\.?m|上午|早上|凌晨", Pattern.CASE_INSENSITIVE);
     private static final Pattern HOUR = Pattern.compile("[0-9]{1,2}");
 
     private static final Pattern SPAN = Pattern.compile(
@@ -126,6 +127,16 @@ public final class OpenCells {
             spans.addAll(open.spans());
         }
         return new Open(List.copyOf(spans), true);
+    }
+
+    /** Returns whether hours that are read as ending on the next day, such as 09:00 to 5:00, may lack a "pm". */
+    public static boolean mayEndInAfternoon(String opens, String closes) {
+        return read(opens, closes) instanceof Open open
+                && !HALF.matcher(closes.isEmpty() ? opens : closes).find()
+                && open.spans().stream()
+                        .anyMatch(span -> span.from() < NOON
+                                && span.until() - NOON >= ONE_PM
+                                && span.until() - span.from() < 2 * NOON);
     }
 
     private static String word(String cell) {

@@ -31,8 +31,9 @@ interface RawRows {
      * @param cells the cells up to the last one that is not empty
      * @param shown computes the text of cells whose number format changes it, by position
      * @param isHidden whether the spreadsheet hides the row, as a filter does
+     * @param fields the number of cells, including empty ones, if a separator in a text can split a cell; otherwise 0
      */
-    record Row(int number, List<String> cells, Map<Integer, Supplier<String>> shown, boolean isHidden) {
+    record Row(int number, List<String> cells, Map<Integer, Supplier<String>> shown, boolean isHidden, int fields) {
 
         String cell(int place) {
             return place < cells.size() ? cells.get(place) : "";
@@ -47,7 +48,7 @@ interface RawRows {
             places.stream()
                     .filter(shown::containsKey)
                     .forEach(place -> texts.set(place, shown.get(place).get()));
-            return new Row(number, texts, Map.of(), isHidden);
+            return new Row(number, texts, Map.of(), isHidden, fields);
         }
     }
 
@@ -84,10 +85,10 @@ interface RawRows {
             shown.put(place, text);
         }
 
-        Row build(int number, boolean isHidden) {
+        Row build(int number, boolean isHidden, int fields) {
             // Gaps take time too, although a workbook has no elements for them.
             budget.spend(FileLimit.CELLS, Math.max(0, cells.size() - counted));
-            return new Row(number, cells, shown, isHidden);
+            return new Row(number, cells, shown, isHidden, fields);
         }
     }
 }

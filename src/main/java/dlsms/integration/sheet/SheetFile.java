@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,14 +40,25 @@ public sealed interface SheetFile {
      * @param product the stored mapping that applies, if any
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
+     * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link WideRows}
      */
     record Table(
             String format,
             List<String> columns,
             SequencedMap<String, String> titles,
             Optional<ProductMapping> product,
-            List<Line> lines)
+            List<Line> lines,
+            Set<Integer> shiftedRows)
             implements SheetFile {
+
+        public Table(
+                String format,
+                List<String> columns,
+                SequencedMap<String, String> titles,
+                Optional<ProductMapping> product,
+                List<Line> lines) {
+            this(format, columns, titles, product, lines, Set.of());
+        }
 
         /** Returns the titles of the columns that are not used. */
         public List<String> ignored() {
@@ -57,12 +69,12 @@ public sealed interface SheetFile {
 
         /** Returns the table with a remark added to the description of its format. */
         public Table remarked(String remark) {
-            return new Table(format + ", " + remark, columns, titles, product, lines);
+            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
         }
 
         /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
         public Table orProduct(ProductMapping fallback) {
-            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines);
+            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -72,7 +84,8 @@ public sealed interface SheetFile {
                     columns,
                     titles,
                     product,
-                    new LineView(lines.size(), index -> change.apply(lines.get(index))));
+                    new LineView(lines.size(), index -> change.apply(lines.get(index))),
+                    shiftedRows);
         }
 
         /** Returns the table with a column under another name, or ignored if that name is empty. */
@@ -96,25 +109,37 @@ public sealed interface SheetFile {
             }
             List<String> names =
                     Stream.concat(Stream.of(column.name()), columns.stream()).toList();
-            return new Table(format, names, titles, product, new LineView(lines.size(), index -> {
-                Line line = lines.get(index);
-                var cells = new HashMap<>(line.cells());
-                var others = new LinkedHashMap<>(line.others());
-                cells.put(column.name(), others.getOrDefault(first, ""));
-                others.remove(first);
-                return new Line(line.row(), cells, others);
-            }));
+            return new Table(
+                    format,
+                    names,
+                    titles,
+                    product,
+                    new LineView(lines.size(), index -> {
+                        Line line = lines.get(index);
+                        var cells = new HashMap<>(line.cells());
+                        var others = new LinkedHashMap<>(line.others());
+                        cells.put(column.name(), others.getOrDefault(first, ""));
+                        others.remove(first);
+                        return new Line(line.row(), cells, others);
+                    }),
+                    shiftedRows);
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
         Table edited(
                 List<String> newColumns, SequencedMap<String, String> newTitles, Consumer<Map<String, String>> edit) {
-            return new Table(format, newColumns, newTitles, product, new LineView(lines.size(), index -> {
-                Line line = lines.get(index);
-                var cells = new HashMap<>(line.cells());
-                edit.accept(cells);
-                return new Line(line.row(), cells, line.others());
-            }));
+            return new Table(
+                    format,
+                    newColumns,
+                    newTitles,
+                    product,
+                    new LineView(lines.size(), index -> {
+                        Line line = lines.get(index);
+                        var cells = new HashMap<>(line.cells());
+                        edit.accept(cells);
+                        return new Line(line.row(), cells, line.others());
+                    }),
+                    shiftedRows);
         }
 
         /**
@@ -150,7 +175,8 @@ public sealed interface SheetFile {
                     columns,
                     titles,
                     product,
-                    new LineView(kept.length, index -> lines.get(kept[index])));
+                    new LineView(kept.length, index -> lines.get(kept[index])),
+                    shiftedRows);
         }
     }
 

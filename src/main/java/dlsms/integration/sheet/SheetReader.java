@@ -63,7 +63,7 @@ public final class SheetReader {
      *
      * @param shownPlaces the positions of the columns that are read as their number formats show them
      */
-    private record Header(RawRows rows, int at, TitleRow top, List<Integer> shownPlaces) {
+    private record Header(RawRows rows, int at, RawRows.Row titleCells, TitleRow top, List<Integer> shownPlaces) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
@@ -227,7 +227,7 @@ public final class SheetReader {
         return IntStream.range(0, top.size())
                 .mapToObj(at -> {
                     TitleRow titles = titleRow(top.get(at).cells());
-                    return new Header(rows, at, titles, placesOf(Column.Content.AS_SHOWN, titles));
+                    return new Header(rows, at, top.get(at), titles, placesOf(Column.Content.AS_SHOWN, titles));
                 })
                 .filter(header -> isHeader(header.top()))
                 .max(Comparator.comparing(header -> header.top().columns().size()));
@@ -254,23 +254,22 @@ public final class SheetReader {
         List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
         var dates = new HalfConvertedDates();
         List<Integer> hidden = new ArrayList<>();
-        List<Integer> tooWide = new ArrayList<>();
+        var wide = new WideRows(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
             datePlaces.forEach(place -> dates.add(row.cell(place), row.number()));
             if (row.isHidden()) {
                 hidden.add(row.number());
             }
-            if (row.cells().size() > top.titles().size()) {
-                tooWide.add(row.number());
-            }
+            wide.add(row);
             return true;
         });
         if (failure.isPresent()) {
             return new SheetFile.Unreadable(failure.get().why());
         }
         String rowRemarks = aboutRows("including the hidden or filtered", hidden)
-                + aboutRows("with more cells than titles in", tooWide);
+                + aboutRows("with more cells than titles in", wide.suspicious())
+                + dates.yearRemark();
         return top.duplicate()
                 .or(dates::refusal)
                 .<SheetFile>map(why -> new SheetFile.Unreadable(why, top.names()))
@@ -279,7 +278,8 @@ public final class SheetReader {
                         top.columns().values().stream().distinct().toList(),
                         top.names(),
                         top.product(),
-                        lines.lines()));
+                        lines.lines(),
+                        wide.shifted()));
     }
 
     private static String aboutRows(String remark, List<Integer> rows) {

@@ -47,7 +47,7 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
             place = place(xml.attribute("r"), place + 1);
             readCell(xml, row, place);
         }
-        return row.build(number, isHidden);
+        return row.build(number, isHidden, 0);
     }
 
     /** Returns the column of a reference such as AB12, counted from 0. Stops counting once it is past the limit. */

@@ -69,6 +69,12 @@ class PeopleTableTest {
         return String.join("|", read.people().getFirst());
     }
 
+    @Test
+    void marksOfDatabasesAndSpreadsheetsAreNoContent() {
+        assertThat(only(read("student_id,name\n'00124,NULL"))).isEqualTo("00124|-|-|-|-");
+        assertThat(only(read("student_id,name\nS1,Null"))).startsWith("S1|Null|");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"NULL", "\\N", "N/A", "nan", "--"})
     void placeholderIsNeitherGroupNorCard(String cell) {

@@ -79,6 +79,29 @@ class SkippedRowsTest {
     }
 
     @Test
+    void shiftedRowIsSkippedUntilItIsCorrected() {
+        String people = "student_id,name,group\nS1,Smith, John,ug\nS2,Roy,ug\nExported on Monday, 3, 11, 2026";
+        assertThat(tables.take("users", people)).contains("\"done\":false", "the row has more cells than titles");
+        JsonObject report = take("users", people, SKIP);
+        assertThat(skippedRows(report)).containsExactly(2);
+        assertThat(tables.take("users", file(report))).contains("\"done\":false", "the row has more cells");
+        tables.take("users", file(report).replace("Smith,John", "John Smith"));
+        assertThat(tables.rows("users")).anyMatch(row -> row.startsWith("S1,John Smith,ug,"));
+    }
+
+    @Test
+    void doubtfulHoursAndWrongWeekdaysAreExplained() {
+        String hours = "branch,weekday,opens,closes\nOak,Mon,09:00,5:00\nOak,Tue,8am,2am\nOak,Wed,08:00,24:00";
+        assertThat(tables.take("openingHours", hours, "validate_only")).contains("after midnight in row 2 (");
+        assertThat(tables.take("openingHours", "Location,Mon-Fri,Sat,Sun\nOak,09:00-5:00,-,-", "validate_only"))
+                .contains("after midnight in row 2 (");
+        for (String start : List.of("Monday 3 November 2026 09:00", "09:00 - lundi 03 novembre 2026")) {
+            assertThat(tables.take("reservations", "label,start,end\nR1," + start + ",10:00"))
+                    .contains("wrong weekday, because that date is a Tuesday");
+        }
+    }
+
+    @Test
     void skippedRowsCauseNoRemoval() {
         String first = booking("S2021001", "R1", 2, ",1");
         String last = booking("S2021001", "R1", 4, ",3");

@@ -41,6 +41,8 @@ class ForeignDatesTest {
                 "mardi 3 novembre 2026 à 21:00",
                 "mar. 3 nov. 2026 21 h 00",
                 "martes, 3 de noviembre de 2026, 9:00 p. m.",
+                "2026. 11. 3. 오후 9:00",
+                "03-NOV-26 09.00.00.000000 PM",
                 "03-févr.-26 21:00"
             })
     void timeMayPrecedeOrFollowADateInAnyLanguage(String cell) {

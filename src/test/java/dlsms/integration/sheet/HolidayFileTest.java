@@ -208,6 +208,7 @@ class HolidayFileTest {
                 "HOLIDAY | Geschlossen\\, ab Dienstag 9 Uhr wieder geöffnet | TRANSP:TRANSPARENT",
                 "OTHER_HOURS | Closed\\, reopens at 2pm | TRANSP:TRANSPARENT",
                 "OTHER_HOURS | Holiday hours: closed from 2pm | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Library reopens after closure | TRANSP:TRANSPARENT",
                 "LONG | Sommerferien | DURATION:P44D"
             })
     void holidayKindIsGuessedFromTheEvent(HolidayGuess guess, String title, String line) {

@@ -65,7 +65,32 @@ class SpreadsheetDamageTest {
     void rowThatAnUnquotedSeparatorHasShiftedIsNamed() {
         byte[] file = "id,size\nSmith, John,4\nRoy,5,,\n".getBytes(StandardCharsets.UTF_8);
         assertThat(((SheetFile.Table) READER.read(file, Optional.empty())).format())
-                .endsWith("with more cells than titles in row 2");
+                .endsWith("with more cells than titles in rows 2, 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "id,size/Smith, John,4/Roy,5 | [2]",
+                "id,size/Smith, John,4 | [2]",
+                "id,size/Ann,4,,/Roy,5 | []",
+                "id,size,/Ann,4,a note/Roy,5, | []",
+                "id,size/Ann,4,a note/Roy,5, | []",
+                "id\tsize/Ann\t4\ta note/Roy\t5 | []"
+            })
+    void rowIsShiftedUnlessItsSurplusCellsAreEmptyOrNotes(String lines, String shifted) {
+        assertThat(table(lines.replace('/', '\n')).shiftedRows()).hasToString(shifted);
+    }
+
+    @Test
+    void shortYearThatMayComeFirstIsNamed() {
+        assertThat(table("id,day\na,26/11/03\nb,26/11/04").format()).contains("'26/11/03' read as 2003-11-26");
+        assertThat(table("id,day\na,25/11/26\nb,26/11/26").format()).doesNotContain("read as");
+    }
+
+    private static SheetFile.Table table(String text) {
+        return (SheetFile.Table) READER.read(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
     }
 
     @Test
