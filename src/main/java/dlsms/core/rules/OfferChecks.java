@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatNeeds;
@@ -101,7 +102,18 @@ final class OfferChecks {
                         SeatRequest.insteadOf(
                                 changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, own, offer.slot()))
                 && PartyRules.refused(context, seat, offer, offer.party()).isEmpty()
-                && (!changesTime || DeadlineRules.tooLateToCancel(context, own).isEmpty());
+                && (!changesTime || DeadlineRules.tooLateToCancel(context, own).isEmpty())
+                && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, offer));
+    }
+
+    /** Returns whether the moved reservation would await confirmations or approval, which a stay in use can't. */
+    private static boolean wouldBePending(RuleContext context, Seat seat, SeatRequest offer) {
+        Reservation there = ReservationRules.reservation(context, seat.id(), offer);
+        Party party = offer.instead().orElseThrow().party();
+        return PartyRules.moved(context, there.with(there.details().with(party)), false)
+                .party()
+                .deadline()
+                .isPresent();
     }
 
     private static boolean isWithinLimits(RuleContext context, Seat seat, SeatRequest request) {

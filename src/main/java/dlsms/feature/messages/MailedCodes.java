@@ -26,7 +26,8 @@ public final class MailedCodes implements EmailCodeSender, AutoCloseable {
     /** How long a node that stops waits for the emails that are being sent. */
     private static final Duration CLOSE_WAIT_MAX = Duration.ofSeconds(5);
 
-    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Threads.named("sender").factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Threads.named("sender").factory());
     private final MailSender mails;
     private final Supplier<Translations> translations;
 

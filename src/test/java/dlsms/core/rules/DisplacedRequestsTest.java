@@ -321,6 +321,21 @@ class DisplacedRequestsTest {
     }
 
     @Test
+    void seatThatNeedsApprovalIsNotOfferedToAUserWhoWouldHaveToMoveThereWhileCheckedIn() {
+        Slot morning = campus.from("08:00", "12:00");
+        Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, morning));
+        campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
+        campus.sets("{branch: 'Main', area: 'Doctoral', approval_hours: 24}");
+        ann.reservesAny(morning, anyIn("Doctoral"));
+        accepted(ann.sitsDown(Campus.DESK, morning.end()));
+        assertThat(library.waitlist()).hasSize(1);
+
+        accepted(ben.cancels(taken));
+
+        assertThat(library.state.offersOf(Campus.DOCTORAL_DESK)).isEmpty();
+    }
+
+    @Test
     void offerIsWithdrawnUnannouncedIfAnotherOfferBlocksItsMove() {
         campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
         Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, campus.from("09:00", "12:00")));
