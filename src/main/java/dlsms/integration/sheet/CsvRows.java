@@ -35,12 +35,14 @@ final class CsvRows implements RawRows {
     private static final int UNCLOSED_HEADER_CHARS_MAX = 4_000;
 
     private final TextFile text;
+    private final String encodingRemark;
     private final char separator;
     private final int separatorLineChars;
     private final ReadBudget budget;
 
-    private CsvRows(TextFile text, char separator, int separatorLineChars, ReadBudget budget) {
+    private CsvRows(TextFile text, String encodingRemark, char separator, int separatorLineChars, ReadBudget budget) {
         this.text = text;
+        this.encodingRemark = encodingRemark;
         this.separator = separator;
         this.separatorLineChars = separatorLineChars;
         this.budget = budget;
@@ -52,11 +54,15 @@ final class CsvRows implements RawRows {
         TextFile text = encoding.filter(any -> !TextFile.hasUtf8Mark(file))
                 .map(charset -> new TextFile(file, charset))
                 .orElseGet(() -> TextFile.of(file));
+        List<String> examples = encoding.isEmpty() ? text.examples() : List.of();
+        String remark = examples.isEmpty()
+                ? ""
+                : " (a guess: if '" + String.join("', '", examples) + "' has wrong letters, save the file as .xlsx)";
         Matcher declared = SEPARATOR_LINE.matcher(start(text, SEPARATOR_LINE_CHARS_MAX));
         return declared.lookingAt()
-                ? List.of(new CsvRows(text, declared.group(1).charAt(0), declared.end(), budget))
+                ? List.of(new CsvRows(text, remark, declared.group(1).charAt(0), declared.end(), budget))
                 : SEPARATORS.stream()
-                        .<RawRows>map(separator -> new CsvRows(text, separator, 0, budget))
+                        .<RawRows>map(separator -> new CsvRows(text, remark, separator, 0, budget))
                         .toList();
     }
 
@@ -67,7 +73,7 @@ final class CsvRows implements RawRows {
 
     @Override
     public String format() {
-        return "text in " + text.charset().name() + ", separated by "
+        return "text in " + text.charset().name() + encodingRemark + ", separated by "
                 + (separator == '\t' ? "tabs" : "'" + separator + "'");
     }
 

@@ -7,8 +7,12 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +33,13 @@ record TextFile(byte[] file, int start, Charset charset) {
 
     private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
 
+    private static final Charset JAPANESE = Charset.forName("windows-31j");
+
+    /** Matches full-width letters. Chinese text that is decoded as Japanese has mostly half-width ones. */
+    private static final Pattern JAPANESE_WORD = Pattern.compile("(?<![A-Za-z])[\\p{IsHan}ぁ-ー]{2,}+(?![A-Za-z])");
+
+    private static final int JAPANESE_LETTERS_MIN = 8;
+
     private static final Charset CYRILLIC = Charset.forName("windows-1251");
     private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
 
@@ -41,8 +52,16 @@ record TextFile(byte[] file, int start, Charset charset) {
     private static final Pattern CENTRAL_EUROPEAN_SIGN =
             Pattern.compile("\\p{L}[łą]\\p{Ll}|(?<!\\p{L})Ł\\p{Ll}{2}|ř[áí]");
 
+    private static final Charset TURKISH = Charset.forName("windows-1254");
+
+    /** Matches Turkish letters in places where the Icelandic ones with the same bytes don't occur. */
+    private static final Pattern TURKISH_SIGN = Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
+
     /** The number of non-ASCII characters for which one such sign is enough. */
     private static final int CHARS_PER_SIGN = 20;
+
+    private static final Pattern NON_ASCII_WORD = Pattern.compile("[A-Za-z]{0,20}\\P{ASCII}[A-Za-z\\P{ASCII}]{0,20}");
+    private static final int EXAMPLES_MAX = 5;
 
     private static final int ASCII_MAX = 127;
 
@@ -58,9 +77,11 @@ record TextFile(byte[] file, int start, Charset charset) {
                 .or(() -> strict(file, StandardCharsets.UTF_8))
                 .or(() -> damaged(file))
                 .or(() -> strict(file, CYRILLIC).filter(TextFile::isCyrillic))
+                .or(() -> strict(file, JAPANESE).filter(TextFile::isJapanese))
                 .or(() -> strict(file, TRADITIONAL).filter(text -> isTraditional(file) && text.isChinese()))
                 .or(() -> strict(file, CHINESE).filter(TextFile::isChinese))
-                .or(() -> strict(file, CENTRAL_EUROPEAN).filter(TextFile::isCentralEuropean))
+                .or(() -> strict(file, CENTRAL_EUROPEAN).filter(text -> text.hasSigns(CENTRAL_EUROPEAN_SIGN)))
+                .or(() -> strict(file, TURKISH).filter(text -> text.hasSigns(TURKISH_SIGN)))
                 .orElseGet(() -> new TextFile(file, WesternEncodings.of(file)));
     }
 
@@ -80,6 +101,27 @@ record TextFile(byte[] file, int start, Charset charset) {
     /** Opens the text. Bytes that can't be decoded become {@link CellText#BROKEN}. */
     Reader open() {
         return new InputStreamReader(new ByteArrayInputStream(file, start, file.length - start), charset);
+    }
+
+    /** Returns a few words by which people can check a guessed encoding, or none if the file is in Unicode. */
+    List<String> examples() {
+        if (charset.name().startsWith("UTF-")) {
+            return List.of();
+        }
+        int from = start;
+        for (int at = start; at < file.length && file[at] >= 0; at++) {
+            from = Character.isLetter(file[at]) ? from : at;
+        }
+        Set<Integer> seen = new HashSet<>();
+        return NON_ASCII_WORD
+                .matcher(new String(file, from, Math.min(PIECE_CHARS, file.length - from), charset))
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> seen.addAll(
+                        word.chars().filter(each -> each > ASCII_MAX).boxed().toList()))
+                .limit(EXAMPLES_MAX)
+                .map(CellText::read)
+                .toList();
     }
 
     /** Adds up a score over the pieces of the text. The few words that are cut in two don't affect a guess. */
@@ -169,8 +211,13 @@ record TextFile(byte[] file, int start, Charset charset) {
         return inWords >= CYRILLIC_LETTERS_MIN && 2 * inWords > nonAsciiChars();
     }
 
-    private boolean isCentralEuropean() {
-        long signs = sum(piece -> CENTRAL_EUROPEAN_SIGN.matcher(piece).results().count());
+    private boolean isJapanese() {
+        long inWords = charsIn(JAPANESE_WORD);
+        return inWords >= JAPANESE_LETTERS_MIN && 4 * inWords > 3 * nonAsciiChars();
+    }
+
+    private boolean hasSigns(Pattern sign) {
+        long signs = sum(piece -> sign.matcher(piece).results().count());
         return signs * CHARS_PER_SIGN > nonAsciiChars();
     }
 
