@@ -72,12 +72,13 @@ public final class Holidays {
     }
 
     /** @param opened the special days for which staff have set opening hours */
-    private record PlaceCalendar(Calendar calendar, Set<LocalDate> opened) {}
+    private record PlaceCalendar(String branch, Calendar calendar, Set<LocalDate> opened) {}
 
     private static Optional<PlaceCalendar> here(SeatState state, Scope typed) {
         return state.places()
                 .find(typed)
                 .map(scope -> new PlaceCalendar(
+                        scope.branch(),
                         state.calendars().at(scope),
                         state.calendars().get(scope).stream()
                                 .flatMap(set -> set.hours().special().entrySet().stream())
@@ -94,7 +95,7 @@ public final class Holidays {
     private Result<Found> read(PlaceCalendar here, byte[] calendar) {
         LocalDate today = here.calendar().day(gateway.now());
         var window = new HolidayFile.Window(
-                today, today.plusDays(AHEAD_DAYS), here.calendar().zone());
+                today, today.plusDays(AHEAD_DAYS), here.calendar().zone(), here.branch());
         return switch (HolidayFile.read(calendar, window)) {
             case HolidayFile.Unreadable(String why) -> bad("file", why);
             case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->

@@ -93,11 +93,18 @@ public final class HolidayFile {
     public record Day(LocalDate date, String reason, HolidayGuess guess) {}
 
     /**
-     * The range of days to read.
+     * The range of days to read, and their place.
      *
      * @param zone the library's time zone
+     * @param branch the name of the branch to be closed, or empty for the whole library
      */
-    public record Window(LocalDate first, LocalDate last, ZoneOffsets zone) {}
+    public record Window(LocalDate first, LocalDate last, ZoneOffsets zone, String branch) {
+
+        /** Creates a window for the whole library. */
+        public Window(LocalDate first, LocalDate last, ZoneOffsets zone) {
+            this(first, last, zone, "");
+        }
+    }
 
     /**
      * Reads the holidays within a window, including recurring ones. A file that is malformed or exceeds a {@link
@@ -215,7 +222,8 @@ public final class HolidayFile {
         String title = value(event.getSummary())
                 .map(text -> CellText.read(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
-        HolidayGuess guess = HolidayGuess.of(event, title, whole.count(), source);
+        HolidayGuess guess =
+                HolidayGuess.of(event, title, whole.count(), source).at(window.branch(), title);
         return begins(event, whole.first()).stream().flatMap(begin -> {
             LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
             LocalDate until = begin.plusDays(whole.count());

@@ -3,6 +3,7 @@ package dlsms.integration.sheet;
 import biweekly.component.VEvent;
 import biweekly.property.RawProperty;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -116,6 +117,24 @@ public enum HolidayGuess {
                 ? HOLIDAY
                 : ofTitle(title, days, source == Source.LISTS_HOLIDAYS || has(HolidayWords.IS_HOLIDAY, kinds));
         return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
+    }
+
+    /**
+     * Returns the guess for one place, which the closure of another library doesn't close.
+     *
+     * @param branch the name of the place's branch, or empty for the whole library
+     */
+    HolidayGuess at(String branch, String title) {
+        String own = branch.toLowerCase(Locale.ROOT);
+        List<String> named = HolidayWords.NAMED_LIBRARY
+                .matcher(title)
+                .results()
+                .map(name -> name.group().toLowerCase(Locale.ROOT))
+                .toList();
+        boolean isOwn = !own.isEmpty()
+                && (title.toLowerCase(Locale.ROOT).contains(own)
+                        || named.stream().anyMatch(own::contains));
+        return closes() && !named.isEmpty() && !isOwn ? UNCLEAR : this;
     }
 
     /** Reduces the title of a closure to the closure, so that the hours after it aren't taken for those of its day. */

@@ -56,6 +56,14 @@ final class HolidayWords {
                     + "|desk|lift|elevator|entrance|offices?|road|parking|schools?|registration|applications?|\\w*raum"
                     + "|\\w*saal|etage|aufzug|eingang|theke|schulen?|stacks)\\b");
 
+    /** Matches the name of one library among several, such as "Law Library", but not "the library". */
+    static final Pattern NAMED_LIBRARY = words("\\b(?!(?:the|all|our|and|whole|entire|university|college|campus|closed"
+            + "|(?:holi|mon|tues|wednes|thurs|fri|satur|sun)?day|eve|break|christmas|easter|thanksgiving) )"
+            + "\\p{L}[\\p{L}'’]*+ librar(?:y|ies)\\b|\\blibrary of \\w+"
+            + "|\\b(?!universitäts|hochschul)\\w+bibliothek\\b(?: (?!geschlossen)(?-i:\\p{Lu})\\w+)?"
+            + "|\\bbibliothek (?-i:\\p{Lu})\\w+(?<!tag|heute|ostern|weihnachten)(?= geschlossen)"
+            + "|\\bbibliot(?:hèque|eca) de \\w+|\\p{IsHan}{2}分馆|[\\p{IsHan}&&[^大]]学图书馆");
+
     static final Pattern IS_REGIONAL =
             words("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) holiday|\\b(?:only|nur) in\\b|\\bonly\\W*$"
                     + "|nicht bundesweit|(?-i:\\b\\p{Lu}{2}, ?\\p{Lu}{2}\\b)");

@@ -188,7 +188,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
                 BEGIN:VCALENDAR
                 BEGIN:VEVENT
                 DTSTART;VALUE=DATE:%s
-                SUMMARY:Marine Day
+                SUMMARY:Main Library closed
                 END:VEVENT
                 BEGIN:VEVENT
                 DTSTART;VALUE=DATE:%s
