@@ -58,7 +58,7 @@ final class DayRangeCells {
                 .filter(moment -> moment.offset().isEmpty()) // the library's date may be a different one
                 .flatMap(MomentCells.Moment::date);
         if (day.isEmpty()) {
-            String why = moments.wrongWeekday(cell)
+            String why = moments.problem(cell)
                     .orElse(DateCells.isAmbiguous(cell) ? "can be two dates" : "is not a local date");
             cells.problem(
                     line,

@@ -373,8 +373,7 @@ final class ReservationTable {
                     + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
                     + example;
         }
-        String why =
-                moments.wrongWeekday(cell).orElse(MomentCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
+        String why = moments.problem(cell).orElse(MomentCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
         return "'" + cell + "' " + why + ": write it like " + example;
     }
 }

@@ -48,6 +48,12 @@ public final class MomentCells {
                     + "(?: ?(?<after>[ap])\\.? ?m\\b\\.?)?",
             Pattern.CASE_INSENSITIVE);
 
+    /** Matches a time zone's name after a time. Abbreviations are ambiguous, and some are also foreign weekdays. */
+    private static final Pattern NAMED_ZONE = Pattern.compile("(?:[:.][0-9]{2}|[0-9] ?(?i:[ap]\\.?m\\.?)) ?\\(?"
+            + "(?<zone>(?:GMT|UTC)[+-][0-9:]{1,5}|(?!GMT|SAT|O[CK]T|SEPT)[A-Z]{1,3}T|MES?Z|MSK"
+            + "|[A-Z][a-z]+/[A-Z][\\w/]+)"
+            + "\\)?(?: \\([^()]*\\)| [0-9]{4})?$");
+
     private static final Set<String> AFTERNOON = Set.of("下午", "午後", "오후");
     private static final Pattern LOOSE_ENDS = Pattern.compile("^[ ,–-]+|[ ,–-]+$");
 
@@ -93,9 +99,22 @@ public final class MomentCells {
         return DateCells.isAmbiguous(datePart(cell));
     }
 
-    /** Returns the cause, as a phrase after the quoted cell, if its weekday doesn't fit its date. */
-    public Optional<String> wrongWeekday(String cell) {
+    /** Returns the cause, as a phrase after the quoted cell, if it names a time zone or a wrong weekday. */
+    public Optional<String> problem(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        return namedZone(text).or(() -> wrongWeekday(text));
+    }
+
+    /** Returns the cause, as a phrase after the quoted text, if it names a time zone. */
+    static Optional<String> namedZone(String text) {
+        return NAMED_ZONE
+                .matcher(text.length() > CELL_CHARS_MAX ? "" : text)
+                .results()
+                .map(found -> "names the time zone " + found.group("zone") + ", which can't be read")
+                .findFirst();
+    }
+
+    private Optional<String> wrongWeekday(String text) {
         Stream<String> withoutTime = ANY_TIME.matcher(text.length() > CELL_CHARS_MAX ? "" : text)
                 .results()
                 .map(time -> text.substring(0, time.start()) + " " + text.substring(time.end()));
@@ -202,7 +221,7 @@ public final class MomentCells {
     }
 
     private Optional<Moment> withTimeAnywhere(String text) {
-        if (text.length() > CELL_CHARS_MAX) {
+        if (text.length() > CELL_CHARS_MAX || namedZone(text).isPresent()) {
             return Optional.empty();
         }
         return ANY_TIME.matcher(text)

@@ -159,9 +159,14 @@ public final class OpenCells {
         Optional<TimeCells.Clock> closes = TimeCells.clock(until);
         return opens.isPresent() && closes.isPresent()
                 ? span(opens.get(), closes.get(), from + " to " + until)
-                : new Unclear(
-                        opens.isPresent(),
-                        "'" + (opens.isPresent() ? until : from) + "' is no time of day, such as 08:30");
+                : new Unclear(opens.isPresent(), unreadable(opens.isPresent() ? until : from));
+    }
+
+    private static String unreadable(String time) {
+        return "'" + time + "' "
+                + MomentCells.namedZone(time.toUpperCase(Locale.ROOT))
+                        .map(why -> why + ": write a local time, such as 08:30")
+                        .orElse("is no time of day, such as 08:30");
     }
 
     private static Read span(TimeCells.Clock opens, TimeCells.Clock closes, String typed) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ForeignDatesTest {
@@ -80,6 +81,29 @@ class ForeignDatesTest {
     @ValueSource(strings = {"lundi 3 novembre 2026", "vers le 3 novembre 2026", "avant 3 novembre 2026"})
     void wrongWeekdayOrAnyOtherWordIsRefused(String cell) {
         assertThat(DateCells.date(cell)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "13:00 EST, EST",
+        "2026-11-03 1:00 PM EST, EST",
+        "2026-11-03 13:00:00 Europe/Berlin, Europe/Berlin",
+        "Tue Nov 03 13:00:00 CET 2026, CET",
+        "Tue Nov 03 2026 13:00:00 GMT+0100 (CET), GMT+0100"
+    })
+    void namedTimeZoneIsGivenAsTheCause(String cell, String zone) {
+        assertThat(read(cell)).isEmpty();
+        assertThat(moments.problem(cell)).contains("names the time zone " + zone + ", which can't be read");
+    }
+
+    @Test
+    void timeZoneIsNeverTakenForAWeekday() {
+        for (String zone : "EST CET PST MST CST MEZ MESZ BST IST JST EDT CEST AST WET MET EET MSK SGT HST".split(" ")) {
+            for (int day = 2; day <= 8; day++) {
+                assertThat(read("2026-11-0" + day + " 09:00 " + zone)).as(zone).isEmpty();
+            }
+        }
+        assertThat(read("2026-11-07 09:00 SAT")).isPresent();
     }
 
     @Test

@@ -8,6 +8,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenCellsTest {
 
+    @Test
+    void namedTimeZoneIsGivenAsTheCause() {
+        assertThat(read("8am - 9pm EST", "")).contains("names the time zone EST");
+    }
+
     private static String read(String opens, String closes) {
         return switch (OpenCells.read(opens, closes)) {
             case OpenCells.Open(var spans, boolean isSaid) -> isSaid ? spans.toString() : "empty";
