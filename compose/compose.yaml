@@ -182,7 +182,8 @@ services:
       resources:
         limits:
           cpus: "2"
-          memory: 256m
+          # 6,000 live streams over TLS and HTTP/2 took 294 MiB. The rest is for calls and socket buffers.
+          memory: 768m
           pids: 64
     logging: *logging
 

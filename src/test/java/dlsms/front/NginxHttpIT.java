@@ -169,9 +169,11 @@ class NginxHttpIT {
             assertThat(page.headers().allValues("content-type")).containsExactly("text/html; charset=utf-8");
             assertThat(page.body()).contains("<html lang=\"de\">", "Zur Startseite", "no node could be reached");
 
-            request.setHeader("Accept", "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2");
-            assertThat(client.send(request.build(), BodyHandlers.ofString()).body())
-                    .startsWith("{");
+            for (String accepted : new String[] {"text/html, image/gif, */*; q=.2", "application/json, text/html"}) {
+                request.setHeader("Accept", accepted);
+                assertThat(client.send(request.build(), BodyHandlers.ofString()).body())
+                        .startsWith("{");
+            }
         }
     }
 
