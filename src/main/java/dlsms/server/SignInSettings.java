@@ -8,6 +8,7 @@ import dlsms.integration.ldap.WrongPasswords;
 import dlsms.net.proxy.OutgoingProxy;
 import dlsms.threads.Threads;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -86,7 +87,9 @@ public final class SignInSettings {
     public static Map<String, String> variables(Path file) {
         Map<String, String> variables = new TreeMap<>();
         try {
-            for (String line : Files.readAllLines(file)) {
+            // Unlike Files.readAllLines, this accepts other encodings, such as a comment in Latin-1.
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            for (String line : text.lines().toList()) {
                 String[] parts = line.strip().split("=", 2);
                 if (parts.length == 2 && parts[0].startsWith(Environment.PREFIX)) {
                     variables.put(parts[0], parts[1].strip().replaceAll("^(['\"])(.*)\\1$", "$2"));

@@ -7,6 +7,7 @@ import dlsms.feature.account.StrictAccounts;
 import dlsms.http.LogWatch;
 import dlsms.net.tls.Authority;
 import dlsms.server.SignInSettings.Report;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -115,5 +116,11 @@ class SignInSettingsTest {
         assertThat(SignInSettings.variables(Path.of(file(text))))
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("DLSMS_DATA", "/var/lib/dlsms", "DLSMS_OIDC", "https://x/?a=b"));
+    }
+
+    @Test
+    void aCommentInAnotherEncodingIsIgnored() throws Exception {
+        Path file = Files.writeString(folder.resolve("conf"), "# Büro\nDLSMS_ID=n1\n", StandardCharsets.ISO_8859_1);
+        assertThat(SignInSettings.variables(file)).isEqualTo(Map.of("DLSMS_ID", "n1"));
     }
 }
