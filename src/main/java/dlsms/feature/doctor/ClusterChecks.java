@@ -1,10 +1,10 @@
 package dlsms.feature.doctor;
 
-import dlsms.core.seat.IssuedKey;
 import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.OwnIds;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -51,15 +51,13 @@ final class ClusterChecks {
         Result<List<User>> read = gateway.read(
                         Call.bySystem("", Check.WAIT_MAX).here(0),
                         state -> state.users().stream()
-                                .filter(user -> !user.security().keys().isEmpty())
+                                .filter(user -> OwnIds.isProgram(user.studentId()))
                                 .toList())
                 .join();
         if (!(read instanceof Result.Ok<List<User>>(List<User> programs, var _))) {
             return List.of(Topic.KEYS.warning("The node is too busy to read the keys. Try again."));
         }
-        var keys = new TreeMap<String, List<IssuedKey>>();
-        programs.forEach(user -> keys.put(user.studentId(), user.security().keysAt(now)));
-        return KeyFindings.of(keys, now);
+        return KeyFindings.of(programs, now);
     }
 
     private static List<Finding> messages(Gateway gateway) {

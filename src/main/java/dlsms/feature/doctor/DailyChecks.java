@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.slf4j.Logger;
@@ -29,7 +30,9 @@ public final class DailyChecks {
     private final HealthFile file;
     private final Optional<Operator> operator;
     private boolean hasRun;
-    private boolean isConfirming;
+    /** The keys of the last diagnosis, while one of its findings awaits confirmation. */
+    private Set<String> toConfirm = Set.of();
+
     private boolean hasUnsent;
 
     /** The cluster as this node sees it. The methods block. */
@@ -69,7 +72,7 @@ public final class DailyChecks {
         if (!cluster.isMember() || !peers.headMap(self).isEmpty()) {
             // The next turn of this node begins with a diagnosis, because another node has then failed.
             hasRun = false;
-            isConfirming = false;
+            toConfirm = Set.of();
         } else if (isDue(now)) {
             run(now);
         }
@@ -80,7 +83,9 @@ public final class DailyChecks {
 
     private boolean isDue(Instant now) {
         Duration pause = history.current().hasProblem() || hasUnsent ? WHILE_UNHEALTHY : WHILE_HEALTHY;
-        return !hasRun || isConfirming || history.current().scheduledAge(now).compareTo(pause) >= 0;
+        return !hasRun
+                || !toConfirm.isEmpty()
+                || history.current().scheduledAge(now).compareTo(pause) >= 0;
     }
 
     private void run(Instant now) {
@@ -91,24 +96,26 @@ public final class DailyChecks {
         var found = new NewFindings(diagnosis, history.current().reported());
         hasRun = true;
         // A new finding is checked again at the next call, because a node may only be restarting.
-        isConfirming = !isConfirming && !found.lines().isEmpty();
-        if (isConfirming) {
+        boolean isFirstLook = toConfirm.isEmpty();
+        NewFindings confirmed = found.confirmedBy(toConfirm);
+        toConfirm = confirmed.lines().equals(found.lines()) ? Set.of() : found.currentKeys();
+        if (isFirstLook && !toConfirm.isEmpty()) {
             return;
         }
         history.diagnosed(diagnosis, now);
         SortedSet<String> reported = found.remaining();
         hasUnsent = false;
-        if (!found.lines().isEmpty() && operator.isPresent()) {
-            Optional<String> failure = operator.get().email(found.subject(), found.text(self));
+        if (!confirmed.lines().isEmpty() && operator.isPresent()) {
+            Optional<String> failure = operator.get().email(confirmed.subject(), confirmed.text(self));
             hasUnsent = failure.isPresent();
             failure.ifPresentOrElse(
                     why -> LOG.warn("event=operator-email-failed why=\"{}\"", why),
-                    () -> reported.addAll(found.currentKeys()));
+                    () -> reported.addAll(confirmed.keysOfLines()));
         }
         history.reported(reported, now);
         LOG.info(
                 "event=health-checked findings={} new={}",
                 found.currentKeys().size(),
-                found.lines().size());
+                confirmed.lines().size());
     }
 }

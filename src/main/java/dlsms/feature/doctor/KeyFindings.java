@@ -1,6 +1,7 @@
 package dlsms.feature.doctor;
 
 import dlsms.core.seat.IssuedKey;
+import dlsms.core.seat.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -8,10 +9,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the programs and devices whose last key expires soon. */
+/** Finds the programs and devices whose last key expires soon, or at an unknown time. */
 final class KeyFindings {
 
     private static final Duration WARNING_BEFORE = Duration.ofDays(30);
@@ -20,19 +20,30 @@ final class KeyFindings {
 
     private KeyFindings() {}
 
-    /** @param keys the valid keys, by the ID of their account */
-    static List<Finding> of(SortedMap<String, List<IssuedKey>> keys, Instant now) {
+    /** @param programs the accounts of all programs and devices */
+    static List<Finding> of(List<User> programs, Instant now) {
         var byDay = new TreeMap<LocalDate, List<String>>();
-        keys.forEach((account, valid) -> valid.stream()
+        programs.forEach(program -> program.security().keysAt(now).stream()
                 .max(Comparator.comparing(IssuedKey::until))
                 .filter(key -> isEnding(key, now))
                 .ifPresent(key -> byDay.computeIfAbsent(day(key.until()), first -> new ArrayList<>())
-                        .add(account)));
-        return byDay.isEmpty()
-                ? List.of(Topic.KEYS.ok("No key of a program or device needs to be replaced."))
-                : byDay.entrySet().stream()
-                        .map(each -> finding(each.getKey(), each.getValue(), now))
-                        .toList();
+                        .add(program.studentId())));
+        var found = new ArrayList<Finding>();
+        byDay.forEach((end, accounts) -> found.add(finding(end, accounts, now)));
+        List<String> unrecorded = programs.stream()
+                .filter(KeyFindings::hasOnlyUnrecordedKeys)
+                .map(User::studentId)
+                .toList();
+        if (!unrecorded.isEmpty()) {
+            found.add(Topic.KEYS.warning("Keys from before level 4 expire without warning: " + advice(unrecorded)));
+        }
+        return found.isEmpty() ? List.of(Topic.KEYS.ok("No key of a program or device needs to be replaced.")) : found;
+    }
+
+    /** An account is created with its first key. A sign-out revokes all keys, and deletes their records. */
+    private static boolean hasOnlyUnrecordedKeys(User program) {
+        return program.security().keys().isEmpty()
+                && program.standing().signedOut().isEmpty();
     }
 
     /** A key that was issued for less time than the warning is meant to expire. */
@@ -42,12 +53,15 @@ final class KeyFindings {
     }
 
     private static Finding finding(LocalDate end, List<String> accounts, Instant now) {
+        String text = "Keys expire on " + end + ": " + advice(accounts);
+        return end.isAfter(day(now.plus(PROBLEM_BEFORE))) ? Topic.KEYS.warning(text) : Topic.KEYS.problem(text);
+    }
+
+    private static String advice(List<String> accounts) {
         int more = accounts.size() - NAMES_MAX;
-        String text = "Keys expire on " + end + ": "
-                + String.join(", ", accounts.stream().limit(NAMES_MAX).toList())
+        return String.join(", ", accounts.stream().sorted().limit(NAMES_MAX).toList())
                 + (more > 0 ? " and " + more + " more" : "")
                 + ". Give each a new key under the same name, or revoke it with 'dlsms user sign-out ID'.";
-        return end.isAfter(day(now.plus(PROBLEM_BEFORE))) ? Topic.KEYS.warning(text) : Topic.KEYS.problem(text);
     }
 
     private static LocalDate day(Instant time) {

@@ -12,12 +12,25 @@ import java.util.stream.Stream;
 record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
 
     private static final Pattern CLAUSE_END = Pattern.compile("[.:] ");
-    private static final Pattern DATE_OR_NUMBER = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)|\\d+");
+    private static final Pattern MEASUREMENT = Pattern.compile("\\b\\d+(?= (MiB|s|seconds?|minutes?|hours?|days?)\\b)");
 
     List<Diagnosis.Line> lines() {
         return needingAttention()
                 .filter(line -> !keys(line).allMatch(reported::contains))
                 .toList();
+    }
+
+    /** Returns the keys of the {@link #lines}. */
+    List<String> keysOfLines() {
+        return lines().stream().flatMap(NewFindings::keys).toList();
+    }
+
+    /** Leaves out the findings that an earlier diagnosis with these keys didn't have. */
+    NewFindings confirmedBy(Collection<String> earlier) {
+        SortedSet<String> omitted = currentKeys();
+        omitted.removeIf(earlier::contains);
+        omitted.addAll(reported);
+        return new NewFindings(diagnosis, omitted);
     }
 
     /** Returns the reported keys that still apply. Nothing is known of a silent node, so its keys stay. */
@@ -44,8 +57,12 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
     /** Identifies a finding on each node. Measurements and quoted reasons vary, so they are left out. */
     private static Stream<String> keys(Diagnosis.Line line) {
         Finding finding = line.finding();
-        String clause =
-                DATE_OR_NUMBER.matcher(CLAUSE_END.split(finding.text(), 2)[0]).replaceAll("$1");
+        // The first clause of a finding about sign-in only names the service.
+        List<String> clauses = CLAUSE_END
+                .splitAsStream(finding.text())
+                .limit(finding.topic() == Topic.SIGN_IN ? 2 : 1)
+                .toList();
+        String clause = MEASUREMENT.matcher(String.join(" ", clauses)).replaceAll("");
         return (line.nodes().isEmpty() ? Stream.of("") : line.nodes().stream())
                 .map(node -> node + " " + finding.topic() + " " + finding.severity() + " " + clause);
     }

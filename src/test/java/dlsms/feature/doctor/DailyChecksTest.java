@@ -29,6 +29,7 @@ class DailyChecksTest {
     private final SortedMap<String, Node> running = new TreeMap<>();
     private final SortedMap<String, Long> freeBytes = new TreeMap<>();
     private final List<String> emails = new ArrayList<>();
+    private final List<Finding> others = new ArrayList<>();
     private Optional<String> mailFailure = Optional.empty();
     private Instant now = Instant.parse("2027-01-01T00:00:00Z");
     private int diagnoses;
@@ -91,6 +92,34 @@ class DailyChecksTest {
     }
 
     @Test
+    void onlyFindingsOfTwoDiagnosesInARowAreSent() {
+        running.remove("n1");
+        pass(DailyChecks.INTERVAL);
+        others.add(Topic.MESSAGES.problem("Something brief."));
+        pass(DailyChecks.INTERVAL);
+        others.set(0, Topic.MESSAGES.problem("Something lasting."));
+        pass(TWO_DAYS);
+        assertThat(emails).hasSize(2).noneMatch(email -> email.contains("brief"));
+        assertThat(emails.getLast()).contains("lasting");
+    }
+
+    @Test
+    void similarFindingsAboutDifferentThingsAreEachSent() {
+        List<Finding> findings = List.of(
+                Topic.MESSAGES.problem("The webhook door1 is disabled. Add it again."),
+                Topic.MESSAGES.problem("The webhook door2 is disabled. Add it again."),
+                Topic.PROXIES.warning("All callers behind 10.0.0.1 share the limits of one address."),
+                Topic.PROXIES.warning("All callers behind 10.0.0.2 share the limits of one address."),
+                Topic.SIGN_IN.problem("The directory: its certificate expires soon"),
+                Topic.SIGN_IN.problem("The directory: it refuses the password"));
+        for (Finding finding : findings) {
+            others.add(finding);
+            pass(Duration.ofDays(1).plus(MOMENT));
+        }
+        assertThat(emails).hasSameSizeAs(findings);
+    }
+
+    @Test
     void aRefusedEmailIsSentLater() {
         mailFailure = Optional.of("the server is down");
         freeBytes.put("n3", 0L);
@@ -148,7 +177,9 @@ class DailyChecksTest {
                 Finding disk = NodeFindings.disk("well", freeBytes.getOrDefault(each, 1L << 40));
                 byNode.put(each, List.of(running.containsKey(each) ? disk : Doctor.SILENT));
             }
-            return Diagnosis.of(List.of(Topic.BACKUPS.ok("There is a backup.")), byNode);
+            var ofCluster = new ArrayList<>(others);
+            ofCluster.add(Topic.BACKUPS.ok("There is a backup."));
+            return Diagnosis.of(ofCluster, byNode);
         }
 
         @Override

@@ -2,19 +2,22 @@ package dlsms.feature.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.IssuedKey;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Checks the warnings about keys of programs and devices. */
 class KeyFindingsTest {
 
     private static final Instant START = Instant.parse("2027-01-01T12:00:00Z");
+    private static final User DOOR =
+            new User(new UserId(2), "api:Door", "Door", "", Role.STUDENT, START, AccountStanding.NEW);
 
     @Test
     void aKeyIsReportedAMonthAheadAndIsAProblemInItsLastWeek() {
@@ -30,8 +33,18 @@ class KeyFindingsTest {
         assertThat(onDay(1, key(0, 7)).severity()).isEqualTo(Finding.Severity.OK);
     }
 
+    @Test
+    void anUnrecordedKeyIsReportedUntilItIsReplacedOrRevoked() {
+        assertThat(onDay(1).severity()).isEqualTo(Finding.Severity.WARNING);
+        assertThat(onDay(1).text()).contains("without warning: api:Door.");
+        assertThat(onDay(1, key(1, 365)).severity()).isEqualTo(Finding.Severity.OK);
+        User revoked = DOOR.with(DOOR.standing().signedOutAt(day(1)));
+        assertThat(KeyFindings.of(List.of(revoked), day(1)).getFirst().severity())
+                .isEqualTo(Finding.Severity.OK);
+    }
+
     private static Finding onDay(int days, IssuedKey... keys) {
-        return KeyFindings.of(new TreeMap<>(Map.of("api:Door", List.of(keys))), day(days))
+        return KeyFindings.of(List.of(DOOR.with(DOOR.security().withKeys(List.of(keys)))), day(days))
                 .getFirst();
     }
 
