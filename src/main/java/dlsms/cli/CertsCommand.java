@@ -57,6 +57,7 @@ final class CertsCommand implements Callable<Integer> {
         List<String> made = new ArrayList<>();
         try {
             var authority = Authority.in(folder, now);
+            authority.warningAboutCopies(now).ifPresent(output::remark);
             for (var node : ServerConfig.hosts(peers).entrySet()) {
                 var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((names + "," + LOCAL_HOSTS).split(",")))
                         .map(String::strip)

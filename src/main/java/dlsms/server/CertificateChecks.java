@@ -3,6 +3,7 @@ package dlsms.server;
 import dlsms.feature.doctor.Finding;
 import dlsms.feature.doctor.NodeFindings;
 import dlsms.feature.doctor.Topic;
+import dlsms.net.tls.Authority;
 import dlsms.net.tls.FrontCertificate;
 import dlsms.net.tls.SelfRenewal;
 import dlsms.net.tls.TlsFolder;
@@ -15,12 +16,15 @@ import java.util.List;
 final class CertificateChecks {
 
     private static final String RENEW_BY_ISSUER = "Renew it with its issuer; no restart is needed.";
-    private static final String RENEW_FRONT = "Renew it with its issuer, then reload nginx or Apache.";
+    private static final String RENEW_FRONT = "Renew it with 'certbot renew', or replace the file and its key with"
+            + " new ones from its issuer. With compose, then run 'docker compose -f"
+            + " compose/compose.yaml exec nginx nginx -e stderr -p /tmp -s reload'; Apache needs a reload too.";
     private static final String RENEW_AUTHORITY = "Replace it with the authority's new certificate.";
     private static final String RENEW_CLUSTER = "On the machine where 'dlsms certs' made the folder tls, run"
             + " '/usr/lib/dlsms/bin/renew-certificates tls'. It renews the certificates of all servers.";
     private static final String PROVIDE_KEY = "Where 'dlsms certs' made the folder tls, run"
-            + " 'install -o dlsms -g dlsms -m 600 tls/ca.key %s/'. The node then renews the certificate itself.";
+            + " 'install -o dlsms -g dlsms -m 600 tls/ca.key %s/ && systemctl try-restart dlsms-front'."
+            + " The node then renews the certificate itself.";
 
     private CertificateChecks() {}
 
@@ -60,6 +64,8 @@ final class CertificateChecks {
         keys.authorityEnd()
                 .ifPresent(end -> found.add(NodeFindings.longLivedCertificate(
                         folder.resolve(TlsFolder.AUTHORITY), end, now, RENEW_AUTHORITY)));
+        Authority.warningAboutCopies(keys.authorities(), now)
+                .ifPresent(text -> found.add(Topic.CERTIFICATES.warning(text)));
         return found;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.feature.doctor.Finding;
 import dlsms.net.tls.Authority;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +20,13 @@ class CertificateChecksTest {
 
     private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
 
+    @TempDir
+    private Path folder;
+
     private ServerConfig config;
 
     @BeforeEach
-    void issue(@TempDir Path folder) throws IOException {
+    void issue() throws IOException {
         Path keys = Authority.in(folder, START).issue("n1", List.of("10.0.0.1"), START);
         config = ServerConfig.read(
                 Map.of(NodeOption.ID, "n1", NodeOption.DATA, "target", NodeOption.TLS, keys.toString()), Map.of());
@@ -37,12 +41,34 @@ class CertificateChecksTest {
 
     @Test
     void aSingleServerIsToldAtOnceToProvideTheKey() {
-        assertThat(findings(true, 0)).singleElement().asString().matches("WARNING.*install .* tls/ca.key.*");
+        assertThat(findings(true, 0))
+                .singleElement()
+                .asString()
+                .matches("WARNING.*install .* tls/ca.key.*try-restart dlsms-front.*");
     }
 
     @Test
     void theAuthorityIsCheckedToo() {
         assertThat(findings(false, 3_600)).anyMatch(each -> each.matches("WARNING.*ca.crt expires.*"));
+    }
+
+    @Test
+    void copiesOfAnExtendedAuthorityAreReportedUntilTheyExpire() throws IOException {
+        assertThat(Authority.in(folder, START).warningAboutCopies(START.minusSeconds(60)))
+                .isEmpty();
+        Instant later = START.plus(Duration.ofDays(3_500));
+        Authority extended = Authority.in(folder, later);
+        extended.issue("n1", List.of("10.0.0.1"), later);
+        String warning = extended.warningAboutCopies(later).orElseThrow();
+        assertThat(warning).contains("copies of ca.crt expire on 2036-12-29");
+        assertThat(findings(false, 3_500)).containsExactly("WARNING " + warning);
+        assertThat(findings(false, 3_651)).isEmpty();
+    }
+
+    @Test
+    void theFindingAboutTheFrontCertificateNamesCommands() throws IOException {
+        Files.copy(folder.resolve("n1/node.crt"), folder.resolve("n1/front.crt"));
+        assertThat(findings(false, 390)).anyMatch(each -> each.matches(".*front.crt.*certbot renew.*-s reload.*"));
     }
 
     private List<String> findings(boolean isAlone, int day) {

@@ -7,10 +7,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
@@ -59,13 +63,29 @@ public final class Authority {
     static Authority existing(Path folder, Instant now) throws IOException {
         Path certificate = folder.resolve(TlsFolder.AUTHORITY);
         KeyAndCertificates keys = KeyAndCertificates.read(certificate, folder.resolve(KEY));
-        if (keys.chain().size() == 1
+        while (keys.chain().size() == 1
                 && Certificates.isOwnAuthority(keys.chain().getFirst())
                 && keys.end().isBefore(now.plus(EXTENDED_BEFORE))) {
-            keys = Certificates.extendedAuthority(keys, now);
+            keys = Certificates.extendedAuthority(keys);
             write(certificate, PUBLIC, keys.chain().getFirst());
         }
         return new Authority(folder, keys);
+    }
+
+    /** Returns a warning if this authority was extended, and copies of its former certificate have yet to expire. */
+    public Optional<String> warningAboutCopies(Instant now) {
+        return warningAboutCopies(keys.chain(), now);
+    }
+
+    /** The same for the trusted authorities of a node. */
+    public static Optional<String> warningAboutCopies(List<X509Certificate> authorities, Instant now) {
+        return authorities.stream()
+                .flatMap(each -> Certificates.formerEnd(each).stream())
+                .filter(now::isBefore)
+                .findFirst()
+                .map(end -> "The certificate authority was extended, but older copies of " + TlsFolder.AUTHORITY
+                        + " expire on " + LocalDate.ofInstant(end, ZoneOffset.UTC)
+                        + ". Replace them in Prometheus, Apache, browsers and clients.");
     }
 
     /** Replaces a certificate that this authority has signed. The key stays, so no reader sees a mismatched pair. */

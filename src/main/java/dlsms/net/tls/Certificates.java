@@ -83,11 +83,18 @@ final class Certificates {
         return certificate.getSubjectX500Principal().getName().startsWith("CN=" + AUTHORITY_PREFIX);
     }
 
-    /** Extends an authority. It keeps its name and key, so everything that it has signed stays valid. */
-    static KeyAndCertificates extendedAuthority(KeyAndCertificates authority, Instant now) {
+    /** Returns when an authority expired before its last extension, or empty if it was never extended. */
+    static Optional<Instant> formerEnd(X509Certificate authority) {
+        Instant end = authority.getNotAfter().toInstant().minus(AUTHORITY_LIFETIME);
+        boolean isExtended = end.isAfter(authority.getNotBefore().toInstant().plus(AUTHORITY_LIFETIME));
+        return isOwnAuthority(authority) && isExtended ? Optional.of(end) : Optional.empty();
+    }
+
+    /** Adds a lifetime to an authority. It keeps its name and key, so everything that it has signed stays valid. */
+    static KeyAndCertificates extendedAuthority(KeyAndCertificates authority) {
         X509Certificate old = authority.chain().getFirst();
         X509Certificate extended =
-                copy(old, old.getNotBefore().toInstant(), now.plus(AUTHORITY_LIFETIME), authority.key());
+                copy(old, old.getNotBefore().toInstant(), authority.end().plus(AUTHORITY_LIFETIME), authority.key());
         return new KeyAndCertificates(authority.key(), List.of(extended));
     }
 

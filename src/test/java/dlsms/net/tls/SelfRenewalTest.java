@@ -77,7 +77,7 @@ class SelfRenewalTest {
     @Test
     void issuingExtendsAnAuthorityThatWouldExpireFirst() throws IOException {
         Authority.in(folder, day(3_500)).issue("n1", List.of("10.0.0.1"), day(3_500));
-        assertThat(new TlsFolder(node).now().authorityEnd()).contains(day(3_500 + 3_650));
+        assertThat(new TlsFolder(node).now().authorityEnd()).contains(day(2 * 3_650));
     }
 
     private TlsFolder.Material onDay(int days) {
