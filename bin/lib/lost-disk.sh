@@ -15,7 +15,7 @@ refuses() {
   fi
 }
 
-# Replaces lib1 with a new machine at the same address. Only the key and the newest backup survive.
+# Replaces lib1 with a new machine at the same address. Only the key, the settings and a backup survive.
 replace_server() {
   local old=$work/machines/lib1/root new=$work/machines/new/root backups
   on lib1 'systemctl start dlsms-backup'
@@ -24,9 +24,8 @@ replace_server() {
   await "the new server runs" is_up new
   ip neighbour flush dev lan
   backups=("$old"/var/lib/dlsms-backups/*Z.backup.age)
-  cp "${backups[-1]}" "$old/root/backup-key.txt" "$work"/packages/new/*.deb "$new/root/"
+  cp "${backups[-1]}" "$old"/root/{backup-key.txt,etc-dlsms.tar} "$work"/packages/new/*.deb "$new/root/"
   must "$(<"$work/machines/steps/01")"
-  cp "$new/root/tls/ca.crt" "$work/machines/"
 }
 
 check_refused_restores() {
@@ -52,7 +51,7 @@ check_other_data_folder() {
     $restore dlsms-*.age --key backup-key.txt
     rm -r /var/lib/dlsms/*
     systemctl start dlsms-backup
-    $restore \$($restore --list | tail -1) --force | grep 'erased again at the start'
+    $restore \$($restore --list | tail -1) --key backup-key.txt --force | grep 'erased again at the start'
     $restore --delete-replaced
     [[ -z \$(find /srv/seats ! -user dlsms -o -name 'replaced-*' -o -name .restoring) ]]
     dlsms member list"
