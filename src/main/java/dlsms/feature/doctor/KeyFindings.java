@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Finds the programs and devices whose last key expires soon, or at an unknown time. */
+/** Finds the programs and devices whose last key has expired, or expires soon or at an unknown time. */
 final class KeyFindings {
 
     private static final Duration WARNING_BEFORE = Duration.ofDays(30);
@@ -22,14 +22,18 @@ final class KeyFindings {
 
     /** @param programs the accounts of all programs and devices */
     static List<Finding> of(List<User> programs, Instant now) {
-        var byDay = new TreeMap<LocalDate, List<String>>();
-        programs.forEach(program -> program.security().keysAt(now).stream()
+        var expired = new TreeMap<LocalDate, List<String>>();
+        var expiring = new TreeMap<LocalDate, List<String>>();
+        programs.forEach(program -> program.security().keys().stream()
                 .max(Comparator.comparing(IssuedKey::until))
                 .filter(key -> isEnding(key, now))
-                .ifPresent(key -> byDay.computeIfAbsent(day(key.until()), first -> new ArrayList<>())
+                .ifPresent(key -> (now.isBefore(key.until()) ? expiring : expired)
+                        .computeIfAbsent(day(key.until()), first -> new ArrayList<>())
                         .add(program.studentId())));
         var found = new ArrayList<Finding>();
-        byDay.forEach((end, accounts) -> found.add(finding(end, accounts, now)));
+        expired.forEach(
+                (end, accounts) -> found.add(Topic.KEYS.problem("Keys expired on " + end + ": " + advice(accounts))));
+        expiring.forEach((end, accounts) -> found.add(finding(end, accounts, now)));
         List<String> unrecorded = programs.stream()
                 .filter(KeyFindings::hasOnlyUnrecordedKeys)
                 .map(User::studentId)

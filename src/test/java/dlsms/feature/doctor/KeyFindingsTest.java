@@ -28,9 +28,19 @@ class KeyFindingsTest {
     }
 
     @Test
+    void anExpiredKeyIsAProblemUntilItIsReplaced() {
+        for (int days : List.of(365, 800)) {
+            assertThat(onDay(days, key(0, 365)).severity()).isEqualTo(Finding.Severity.PROBLEM);
+            assertThat(onDay(days, key(0, 365)).text()).startsWith("Keys expired on 2028-01-01: api:Door.");
+        }
+        assertThat(onDay(400, key(0, 365), key(350, 715)).severity()).isEqualTo(Finding.Severity.OK);
+    }
+
+    @Test
     void replacedAndShortLivedKeysAreNotReported() {
         assertThat(onDay(360, key(0, 365), key(350, 715)).severity()).isEqualTo(Finding.Severity.OK);
         assertThat(onDay(1, key(0, 7)).severity()).isEqualTo(Finding.Severity.OK);
+        assertThat(onDay(8, key(0, 7)).severity()).isEqualTo(Finding.Severity.OK);
     }
 
     @Test
