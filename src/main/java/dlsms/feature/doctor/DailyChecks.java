@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Diagnoses the cluster once a day and emails new findings to the operator. Of the nodes that answer, the one whose
- * name sorts first does this, so no leader is needed. One thread calls {@link #runIfDue} at each {@link #INTERVAL}.
+ * Diagnoses the cluster once a day and emails new findings to the operator. Of the nodes that answer and can send,
+ * the one whose name sorts first does this, so no leader is needed. One thread calls {@link #runIfDue} at each
+ * {@link #INTERVAL}.
  */
 public final class DailyChecks {
 
@@ -21,6 +22,7 @@ public final class DailyChecks {
 
     private static final Duration WHILE_HEALTHY = Duration.ofDays(1);
     private static final Duration WHILE_UNHEALTHY = Duration.ofHours(1);
+    private static final Duration AFTER_FAILED_EMAIL = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(DailyChecks.class);
 
@@ -33,7 +35,7 @@ public final class DailyChecks {
     /** The keys of the last diagnosis, while one of its findings awaits confirmation. */
     private Set<String> toConfirm = Set.of();
 
-    private boolean hasUnsent;
+    private Instant emailFailed = Instant.EPOCH;
 
     /** The cluster as this node sees it. The methods block. */
     public interface Cluster {
@@ -64,25 +66,40 @@ public final class DailyChecks {
         this.file = new HealthFile(data);
         this.operator = operator;
         history.merge(file.read(), now);
+        history.setCanSend(operator.isPresent());
     }
 
     public void runIfDue(Instant now) {
         SortedMap<String, Health> peers = cluster.peerRecords();
         peers.values().forEach(record -> history.merge(record, now));
-        if (!cluster.isMember() || !peers.headMap(self).isEmpty()) {
-            // The next turn of this node begins with a diagnosis, because another node has then failed.
+        if (!cluster.isMember() || !hasTurn(peers) || isWaitingToRetry(now)) {
+            // The next turn of this node begins with a diagnosis, because a node or an email has then failed.
             hasRun = false;
             toConfirm = Set.of();
         } else if (isDue(now)) {
             run(now);
         }
+        history.setCanSend(operator.isPresent() && !isWaitingToRetry(now));
         if (cluster.allowsFile()) {
             file.writeIfChanged(history.current());
         }
     }
 
+    /** If no node can send, the first one still diagnoses the cluster for the staff's pages. */
+    private boolean hasTurn(SortedMap<String, Health> peers) {
+        SortedMap<String, Health> earlier = peers.headMap(self);
+        return history.current().canSend()
+                ? earlier.values().stream().noneMatch(Health::canSend)
+                : earlier.isEmpty() && peers.values().stream().noneMatch(Health::canSend);
+    }
+
+    /** Uses the absolute difference, because the clock may have been set back. */
+    private boolean isWaitingToRetry(Instant now) {
+        return Duration.between(emailFailed, now).abs().compareTo(AFTER_FAILED_EMAIL) < 0;
+    }
+
     private boolean isDue(Instant now) {
-        Duration pause = history.current().hasProblem() || hasUnsent ? WHILE_UNHEALTHY : WHILE_HEALTHY;
+        Duration pause = history.current().hasProblem() ? WHILE_UNHEALTHY : WHILE_HEALTHY;
         return !hasRun
                 || !toConfirm.isEmpty()
                 || history.current().scheduledAge(now).compareTo(pause) >= 0;
@@ -104,13 +121,15 @@ public final class DailyChecks {
         }
         history.diagnosed(diagnosis, now);
         SortedSet<String> reported = found.remaining();
-        hasUnsent = false;
         if (!confirmed.lines().isEmpty() && operator.isPresent()) {
             Optional<String> failure = operator.get().email(confirmed.subject(), confirmed.text(self));
-            hasUnsent = failure.isPresent();
-            failure.ifPresentOrElse(
-                    why -> LOG.warn("event=operator-email-failed why=\"{}\"", why),
-                    () -> reported.addAll(confirmed.keysOfLines()));
+            if (failure.isPresent()) {
+                LOG.warn("event=operator-email-failed why=\"{}\"", failure.get());
+                emailFailed = now;
+                hasRun = false;
+            } else {
+                reported.addAll(confirmed.keysOfLines());
+            }
         }
         history.reported(reported, now);
         LOG.info(

@@ -39,6 +39,7 @@ final class DoctorMessages {
                 .setDiagnosedMillis(health.diagnosed().toEpochMilli())
                 .addAllReported(health.reported())
                 .setScheduledMillis(health.scheduled().toEpochMilli())
+                .setCanSend(health.canSend())
                 .build()
                 .toByteArray();
     }
@@ -51,7 +52,8 @@ final class DoctorMessages {
                     decodeDiagnosis(record.getDiagnosis().toByteArray()),
                     Instant.ofEpochMilli(record.getDiagnosedMillis()),
                     List.copyOf(record.getReportedList()),
-                    Instant.ofEpochMilli(record.getScheduledMillis()));
+                    Instant.ofEpochMilli(record.getScheduledMillis()),
+                    record.getCanSend());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(e);
         }

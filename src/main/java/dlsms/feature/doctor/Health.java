@@ -10,10 +10,12 @@ import java.util.List;
  * @param diagnosed the time of the diagnosis, whether it was scheduled or somebody asked for it
  * @param reported the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduled}
  * @param scheduled the time of the latest scheduled diagnosis
+ * @param canSend whether the node that holds this record has the operator's address, and no email has failed lately
  */
-public record Health(Diagnosis diagnosis, Instant diagnosed, List<String> reported, Instant scheduled) {
+public record Health(
+        Diagnosis diagnosis, Instant diagnosed, List<String> reported, Instant scheduled, boolean canSend) {
 
-    static final Health UNKNOWN = new Health(new Diagnosis(List.of()), Instant.EPOCH, List.of(), Instant.EPOCH);
+    static final Health UNKNOWN = new Health(new Diagnosis(List.of()), Instant.EPOCH, List.of(), Instant.EPOCH, false);
 
     private static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofMinutes(10);
 
@@ -21,7 +23,7 @@ public record Health(Diagnosis diagnosis, Instant diagnosed, List<String> report
     Health merged(Health other, Instant now) {
         Health seen = age(other.diagnosed, now).compareTo(age(diagnosed, now)) < 0 ? other : this;
         Health told = other.scheduledAge(now).compareTo(scheduledAge(now)) < 0 ? other : this;
-        return new Health(seen.diagnosis, seen.diagnosed, told.reported, told.scheduled);
+        return new Health(seen.diagnosis, seen.diagnosed, told.reported, told.scheduled, canSend);
     }
 
     Duration scheduledAge(Instant now) {

@@ -17,11 +17,16 @@ public final class HealthHistory {
     }
 
     synchronized void diagnosed(Diagnosis diagnosis, Instant now) {
-        current = new Health(diagnosis, now, current.reported(), current.scheduled());
+        current = new Health(diagnosis, now, current.reported(), current.scheduled(), current.canSend());
     }
 
     synchronized void reported(Collection<String> keys, Instant now) {
-        current = new Health(current.diagnosis(), current.diagnosed(), List.copyOf(keys), now);
+        current = new Health(current.diagnosis(), current.diagnosed(), List.copyOf(keys), now, current.canSend());
+    }
+
+    synchronized void setCanSend(boolean canSend) {
+        current =
+                new Health(current.diagnosis(), current.diagnosed(), current.reported(), current.scheduled(), canSend);
     }
 
     synchronized void merge(Health other, Instant now) {

@@ -50,8 +50,13 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
     }
 
     private Stream<Diagnosis.Line> needingAttention() {
-        return diagnosis.lines().stream()
-                .filter(line -> line.finding().severity().compareTo(Finding.Severity.WARNING) <= 0);
+        return diagnosis.lines().stream().filter(line -> isEmailed(line.finding()));
+    }
+
+    /** Warnings about messages come and go with each student's full mailbox or unreachable phone. */
+    private static boolean isEmailed(Finding finding) {
+        return finding.severity() == Finding.Severity.PROBLEM
+                || finding.severity() == Finding.Severity.WARNING && finding.topic() != Topic.MESSAGES;
     }
 
     /** Identifies a finding on each node. Measurements and quoted reasons vary, so they are left out. */

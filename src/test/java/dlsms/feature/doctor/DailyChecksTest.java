@@ -2,6 +2,8 @@ package dlsms.feature.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.value.MessageChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +132,59 @@ class DailyChecksTest {
     }
 
     @Test
+    void aNodeWithoutTheAddressIsSkipped() throws IOException {
+        start("n1", Optional.empty());
+        pass(MOMENT);
+        freeBytes.put("n3", 0L);
+        pass(TWO_DAYS);
+        assertThat(emails).singleElement().asString().contains("The node n2 sends");
+    }
+
+    @Test
+    void aNodeThatCannotSendIsSkippedAlsoAfterAnOutageOfTheMailServer() throws IOException {
+        start("n1", Optional.of((subject, paragraphs) -> Optional.of("relaying denied")));
+        mailFailure = Optional.of("the server is down");
+        freeBytes.put("n3", 0L);
+        pass(TWO_DAYS);
+        mailFailure = Optional.empty();
+        pass(Duration.ofHours(1).plus(MOMENT));
+        assertThat(emails).hasSize(1);
+        pass(TWO_DAYS);
+        assertThat(emails).hasSize(1);
+    }
+
+    @Test
+    void aLoneNodeRetriesAfterAnHour() {
+        running.tailMap("n2").clear();
+        pass(TWO_DAYS);
+        mailFailure = Optional.of("the server is down");
+        others.add(Topic.SECURITY.warning("Something risky."));
+        pass(TWO_DAYS);
+        mailFailure = Optional.empty();
+        pass(Duration.ofHours(1).plus(MOMENT));
+        assertThat(emails).hasSize(2).last().asString().contains("risky");
+    }
+
+    @Test
+    void oneNodeDiagnosesIfNoneHasTheAddress() throws IOException {
+        for (String name : NAMES) {
+            start(name, Optional.empty());
+        }
+        diagnoses = 0;
+        pass(TWO_DAYS.plus(MOMENT));
+        assertThat(diagnoses).isEqualTo(3);
+    }
+
+    @Test
+    void deferredMessagesAreShownButNotSent() {
+        var deferred = new QueuedMessage("1", MessageChannel.MAIL, "", null, 1, now, now, "452 mailbox full");
+        others.addAll(ClusterChecks.messages(List.of(deferred), List.of()));
+        pass(TWO_DAYS);
+        assertThat(running.get("n3").history.current().diagnosis().toString()).contains("mailbox full");
+        assertThat(emails).isEmpty();
+    }
+
+    @Test
     void aClockThatWasAheadDoesNotSuspendTheChecks() {
         now = now.plus(Duration.ofDays(900));
         pass(MOMENT);
@@ -141,7 +196,11 @@ class DailyChecksTest {
     }
 
     private void start(String name) throws IOException {
-        running.put(name, new Node(name, Files.createDirectories(folder.resolve(name))));
+        start(name, Optional.of(this::email));
+    }
+
+    private void start(String name, Optional<DailyChecks.Operator> operator) throws IOException {
+        running.put(name, new Node(name, Files.createDirectories(folder.resolve(name)), operator));
     }
 
     private void pass(Duration time) {
@@ -164,9 +223,9 @@ class DailyChecksTest {
         private final HealthHistory history = new HealthHistory();
         private final DailyChecks checks;
 
-        Node(String name, Path data) {
+        Node(String name, Path data, Optional<DailyChecks.Operator> operator) {
             this.name = name;
-            this.checks = new DailyChecks(name, this, history, data, Optional.of(DailyChecksTest.this::email), now);
+            this.checks = new DailyChecks(name, this, history, data, operator, now);
         }
 
         @Override
@@ -185,7 +244,8 @@ class DailyChecksTest {
         @Override
         public SortedMap<String, Health> peerRecords() {
             var records = new TreeMap<String, Health>();
-            running.forEach((peer, node) -> records.put(peer, node.history.current()));
+            running.forEach((peer, node) -> records.put(
+                    peer, DoctorMessages.decodeHealth(DoctorMessages.encodeHealth(node.history.current()))));
             records.remove(name);
             return records;
         }
