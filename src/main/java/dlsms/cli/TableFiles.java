@@ -147,13 +147,13 @@ final class TableFiles {
                         send(client, method, request.setValidateOnly(false).build());
                 codes.ifPresent(path -> writeCodes(path, done.getNewAccountsList()));
                 // The answer to a retry has no file.
-                options.skipped
-                        .filter(any -> done.getSkippedCount() > 0)
-                        .ifPresent(path ->
-                                writeSkipped(path, done.getSkippedRowsFile().isEmpty() ? report : done));
-                return print(whole(report, done));
+                ImportReport withFile = done.getSkippedRowsFile().isEmpty() ? report : done;
+                if (done.getSkippedCount() > 0) {
+                    options.skipped.ifPresent(path -> writeSkipped(path, withFile));
+                }
+                return print(whole(report, done), options);
             }
-            return print(report);
+            return print(report, options);
         }
     }
 
@@ -262,11 +262,13 @@ final class TableFiles {
         output.remark("Correct the skipped rows in " + path + ", and import that file with the same mapping.");
     }
 
-    private int print(ImportReport report) {
+    private int print(ImportReport report, ImportOptions options) {
         output.print(
                 () -> text(report),
                 () -> Json.of(report.toBuilder().clearSkippedRowsFile().build()));
-        if (report.getProblemCount() > 0 && report.getProblemsList().stream().allMatch(each -> each.getRow() > 0)) {
+        if (options.skipped.isEmpty()
+                && report.getProblemCount() > 0
+                && report.getProblemsList().stream().allMatch(each -> each.getRow() > 0)) {
             output.remark("To import only the valid rows, use --skip-invalid FILE.");
         }
         if (report.getProblemCount() > 0 && report.getColumnsCount() > 0) {
@@ -302,7 +304,8 @@ final class TableFiles {
         return report.getSkippedCount() == 0
                 ? ""
                 : TextTable.of(PROBLEMS, first(report.getSkippedRowsList()), TableFiles::row) + "\n"
-                        + report.getSkippedCount() + " rows skipped, so nothing counts as missing\n";
+                        + report.getSkippedCount() + (report.getSkippedCount() == 1 ? " row" : " rows")
+                        + " skipped, so nothing counts as missing\n";
     }
 
     private static String sideEffects(ImportReport report) {

@@ -80,8 +80,9 @@ final class Messaging implements AutoCloseable {
     Optional<DailyChecks.Operator> operator() {
         return config.mail()
                 .flatMap(MailSettings::operator)
-                .map(address -> (subject, lines) ->
-                        mail.orElseThrow().tell(subject, lines, address).failure());
+                .map(address -> (subject, lines) -> mail.orElseThrow()
+                        .sendToOperator(subject, lines, address)
+                        .failure());
     }
 
     MessageQueues queues() {

@@ -47,7 +47,7 @@ class TableFilesTest {
         assertThat(node.type("seat", "import", file, "--yes").err()).contains("--skip-invalid");
         assertThat(node.type("seat", "import", file, "--skip-invalid=" + skipped)
                         .out())
-                .contains("1 rows skipped");
+                .contains("1 row skipped");
         assertThat(skipped).doesNotExist();
         assertThat(node.type("seat", "import", file, "--skip-invalid=" + skipped, "--yes")
                         .out())
@@ -58,5 +58,10 @@ class TableFilesTest {
         Files.writeString(skipped, Files.readString(skipped).replace("maybe", "no"));
         assertThat(node.type("seat", "import", skipped.toString(), "--yes").out())
                 .contains("A2", "1 new", "done");
+
+        Path hours = Files.writeString(folder.resolve("hours.csv"), "day,opens,closes,Where\nMo,8:00,9:00,Oak");
+        var refused = node.type("hours", "import", hours.toString(), "--skip-invalid=" + skipped);
+        assertThat(refused.out()).contains("is it branch or area");
+        assertThat(refused.err()).doesNotContain("--skip-invalid");
     }
 }

@@ -249,7 +249,7 @@ public final class UserCodec {
                 new UserId(command.getUserId()),
                 NamedFieldCodec.read(ProfileField.WRITING, command),
                 command.getWithoutPassword(),
-                Optional.of(command.getPageLanguage()).filter(any -> command.hasPageLanguage()));
+                command.hasPageLanguage() ? Optional.of(command.getPageLanguage()) : Optional.empty());
     }
 
     static MarkAddress encode(SeatCommand.MarkAddress command) {

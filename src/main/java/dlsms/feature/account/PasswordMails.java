@@ -40,7 +40,7 @@ final class PasswordMails {
 
     /** @param proof as in {@link SeatCommand.SetPassword} */
     void announce(User before, User after, String proof) {
-        if (!isUnopened(before)) {
+        if (!hasNeverHadCredentials(before)) {
             mails.send(after, "password-changed");
         } else if (!proof.equals(SeatCommand.SetPassword.BY_EMAIL)) {
             announceFirst(after, gateway.node().clock().instant().plus(LANGUAGE_WAIT_MAX));
@@ -54,8 +54,7 @@ final class PasswordMails {
         waiting.clear();
     }
 
-    /** Returns whether nobody could ever sign in to the account. */
-    private static boolean isUnopened(User user) {
+    private static boolean hasNeverHadCredentials(User user) {
         return user.passwordHash().isEmpty()
                 && user.standing().identities().isEmpty()
                 && user.standing().signedOut().isEmpty();

@@ -46,7 +46,7 @@ final class KeyFindings {
                 && program.standing().signedOut().isEmpty();
     }
 
-    /** A key that was issued for less time than the warning is meant to expire. */
+    /** Ignores keys whose whole lifetime is shorter than the warning period, because they are meant to expire. */
     private static boolean isEnding(IssuedKey key, Instant now) {
         return key.until().isBefore(now.plus(WARNING_BEFORE))
                 && key.until().isAfter(key.created().plus(WARNING_BEFORE));

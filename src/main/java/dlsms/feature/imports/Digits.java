@@ -137,6 +137,6 @@ final class Digits {
                     "is a date, which a spreadsheet makes of texts such as 1-2: make the column a text there,"
                             + " and fill it once more");
         }
-        return ErrorValues.isOne(id) ? Optional.of(ErrorValues.PROBLEM) : Optional.empty();
+        return ErrorValues.isError(id) ? Optional.of(ErrorValues.PROBLEM) : Optional.empty();
     }
 }

@@ -65,8 +65,8 @@ public final class HoursImports {
                 .toList();
         return rows.isEmpty()
                 ? table
-                : table.remarked("open from the morning until after midnight in row" + (rows.size() == 1 ? " " : "s ")
-                        + SheetFile.listed(rows) + " (for the afternoon, write times such as 17:00)");
+                : table.remarked("open from the morning until after midnight in " + SheetFile.listedRows(rows)
+                        + " (for the afternoon, write times such as 17:00)");
     }
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */

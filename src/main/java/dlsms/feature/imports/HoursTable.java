@@ -205,36 +205,38 @@ final class HoursTable {
         Set<DayOfWeek> weekdays = weekdays(line);
         Optional<DateCells.Period> period = period(line);
         String reason = cells.text(line, REASON, TextRule.REASON).orElse("");
-        var key = new Scope(TypedText.key(scope.branch()), TypedText.key(scope.area()));
-        PlaceHours place =
-                places.computeIfAbsent(key, any -> new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+        PlaceHours place = places.computeIfAbsent(
+                PlaceTies.key(scope), any -> new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
         if (place.row() == line.row()) {
             above.ifPresent(other -> before.put(line.row(), other));
         }
         above = Optional.of(place);
-        ties.add(line, () -> units(line, period));
+        boolean isClosed = open.isPresent() && open.get().spans().isEmpty();
+        ties.add(
+                line,
+                () -> period.map(range -> dateUnits(range, weekdays, isClosed)).orElseGet(() -> weekUnits(line)));
         if (open.isEmpty()) {
             return;
         }
         if (period.isPresent()) {
-            List<LocalDate> dates =
-                    dates(line, period.get(), weekdays, open.get().spans().isEmpty());
+            List<LocalDate> dates = dates(line, period.get(), weekdays, isClosed);
             dates.forEach(date -> add(line, place.special(), date, row(line, dates.size(), open.get(), reason)));
         } else {
             weekdays.forEach(day -> add(line, place.week(), day, row(line, weekdays.size(), open.get(), "")));
         }
     }
 
-    /** A week is replaced as a whole, and so is a date. An unreadable day without digits may be a weekday. */
-    private static Stream<String> units(SheetFile.Line line, Optional<DateCells.Period> period) {
-        if (period.isPresent()) {
-            return Stream.iterate(
-                            period.get().first(),
-                            date -> !date.isAfter(period.get().last()),
-                            date -> date.plusDays(1))
-                    .limit(PERIOD_DAYS_MAX + 1)
-                    .map(LocalDate::toString);
-        }
+    /** Returns the dates that the row may be for. Each date is replaced as a whole. */
+    private static Stream<String> dateUnits(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+        boolean isEveryDay = weekdays.isEmpty() || hasUnclearWeekday(period, weekdays, isClosed);
+        return Stream.iterate(period.first(), date -> !date.isAfter(period.last()), date -> date.plusDays(1))
+                .limit(PERIOD_DAYS_MAX + 1)
+                .filter(date -> isEveryDay || weekdays.contains(date.getDayOfWeek()))
+                .map(LocalDate::toString);
+    }
+
+    /** A week is replaced as a whole. An unreadable day without digits may be a weekday. */
+    private static Stream<String> weekUnits(SheetFile.Line line) {
         boolean isDate = days(line).stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
         return isDate ? Stream.empty() : Stream.of("week");
     }
@@ -285,14 +287,12 @@ final class HoursTable {
             cells.problem(line, DAY, "a period has at most " + PERIOD_DAYS_MAX + " days");
             return List.of();
         }
-        boolean isOneDay = first.equals(period.last());
-        boolean beginsThen = weekdays.contains(first.getDayOfWeek());
-        if (!weekdays.isEmpty() && (isOneDay ? !beginsThen : beginsThen && isClosed && weekdays.size() == 1)) {
+        if (hasUnclearWeekday(period, weekdays, isClosed)) {
             String name = first.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
             cells.problem(
                     line,
                     DAY,
-                    isOneDay
+                    first.equals(period.last())
                             ? first + " is a " + name
                             : "is it closed on each day, or on each " + name
                                     + "? Leave the weekday out, or write the dates");
@@ -301,6 +301,13 @@ final class HoursTable {
         return first.datesUntil(period.last().plusDays(1))
                 .filter(date -> weekdays.isEmpty() || weekdays.contains(date.getDayOfWeek()))
                 .toList();
+    }
+
+    /** Returns whether the weekday contradicts a single date, or may only name the first day of a closure. */
+    private static boolean hasUnclearWeekday(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+        boolean isOneDay = period.first().equals(period.last());
+        boolean beginsThen = weekdays.contains(period.first().getDayOfWeek());
+        return !weekdays.isEmpty() && (isOneDay ? !beginsThen : beginsThen && isClosed && weekdays.size() == 1);
     }
 
     /** Returns the row's opening times, or reports a problem and returns empty. */

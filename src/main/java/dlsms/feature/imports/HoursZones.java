@@ -2,7 +2,6 @@ package dlsms.feature.imports;
 
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Scope;
-import dlsms.core.seat.value.TypedText;
 import dlsms.feature.settings.TimeZones;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
@@ -35,7 +34,7 @@ final class HoursZones {
     /** Adds the table's zones to the places, and adds the places that have only a zone. */
     static List<PlaceHours> addTo(List<PlaceHours> hours, SheetFile.Table table, Instant now, TableRows cells) {
         SortedMap<Scope, PlaceHours> places = new TreeMap<>();
-        hours.forEach(place -> places.put(key(place.scope()), place));
+        hours.forEach(place -> places.put(PlaceTies.key(place.scope()), place));
         Map<String, Optional<ZoneOffsets>> zones = new HashMap<>();
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
@@ -45,7 +44,7 @@ final class HoursZones {
             }
             var scope = new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA));
             PlaceHours place = places.getOrDefault(
-                    key(scope), new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+                    PlaceTies.key(scope), new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
             Optional<ZoneOffsets> zone =
                     zones.computeIfAbsent(name.toLowerCase(Locale.ROOT), typed -> TimeZones.table(typed, now));
             if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
@@ -55,13 +54,11 @@ final class HoursZones {
             } else if (place.zone().isPresent() && !place.zone().equals(zone)) {
                 cells.problem(line, ZONE, "an earlier row gives this place another time zone");
             } else {
-                places.put(key(scope), new PlaceHours(place.row(), place.scope(), place.week(), place.special(), zone));
+                places.put(
+                        PlaceTies.key(scope),
+                        new PlaceHours(place.row(), place.scope(), place.week(), place.special(), zone));
             }
         }
         return List.copyOf(places.values());
-    }
-
-    static Scope key(Scope scope) {
-        return new Scope(TypedText.key(scope.branch()), TypedText.key(scope.area()));
     }
 }

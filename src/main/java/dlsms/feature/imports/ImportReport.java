@@ -123,7 +123,7 @@ public record ImportReport(
             this(row, kind, key, what, "", List.of());
         }
 
-        /** Ignores the remark and the fields, which only repeat {@code what}. */
+        /** Compares the four components of release 0.4. The remark and the fields only repeat {@code what}. */
         @Override
         public boolean equals(Object other) {
             return other instanceof Change change

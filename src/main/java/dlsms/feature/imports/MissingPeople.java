@@ -38,10 +38,12 @@ public final class MissingPeople {
 
     /** Refuses a table with any invalid row, because that row's person would wrongly appear to be missing. */
     private static List<User> missing(SheetFile.Table table, List<User> known) {
-        if (SkippedRowsFile.isOne(table)) {
+        if (SkippedRowsFile.isSourceOf(table)) {
             throw bad("this file has only the rows that an import has skipped, so it can't be the list of all people");
         }
-        var rows = new CheckedRows<>(TABLE, table, known, Calendars.NONE, new SkippedRows(false));
+        var skipped = new SkippedRows(false);
+        skipped.findShifted(table);
+        var rows = new CheckedRows<>(TABLE, table, known, Calendars.NONE, skipped);
         List<ImportReport.Problem> problems = rows.cells().problems();
         if (!problems.isEmpty()) {
             throw bad("row " + problems.getFirst().row() + ": "

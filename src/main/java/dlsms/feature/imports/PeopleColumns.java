@@ -6,7 +6,6 @@ import dlsms.integration.sheet.Column;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The columns of a list of people, with the titles that university and library systems use for them. */
@@ -90,9 +89,6 @@ final class PeopleColumns {
             .flatMap(Function.identity())
             .toList();
 
-    /** Matches what databases and people write for a missing value. "None" and "NA" can be names of groups. */
-    private static final Pattern NO_VALUE = Pattern.compile("[-–—]+|null|nan|n/a|\\\\N", Pattern.CASE_INSENSITIVE);
-
     private PeopleColumns() {}
 
     static Column of(ProfileField field) {
@@ -115,8 +111,8 @@ final class PeopleColumns {
     static String repaired(ProfileField field, String text) {
         return switch (field) {
             case MESSAGES -> text;
-            case GROUP -> NO_VALUE.matcher(text).matches() ? "" : text;
-            case CARD -> NO_VALUE.matcher(text).matches() ? "" : Digits.repaired(text);
+            case GROUP -> Placeholders.isNoLabel(text) ? "" : text;
+            case CARD -> Placeholders.isNoLabel(text) ? "" : Digits.repaired(text);
             case EMAIL -> address(text);
             case LANGUAGE -> Languages.code(text);
         };

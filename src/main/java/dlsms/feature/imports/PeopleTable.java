@@ -57,13 +57,6 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final Pattern NUMBERED_GROUP = Pattern.compile("[1-9][0-9]*");
 
-    /** Matches the placeholders for a missing email address. */
-    private static final Pattern NO_ADDRESS =
-            Pattern.compile("[-–—/?.]*|none|null|n/?a|\\\\N|keine|无", Pattern.CASE_INSENSITIVE);
-
-    /** Matches the joined name cells if they have only what databases write for no value. Null is a surname. */
-    private static final Pattern NO_NAME = Pattern.compile("(?:NULL|\\\\N){1,3}");
-
     private final int codeDays;
     private final Optional<AccountDates> dates;
 
@@ -98,10 +91,11 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
                 .filter(word -> StudentStatus.of(word).isEmpty())
                 .map(word -> "'" + ImportReport.shortened(word) + "'")
                 .toList();
-        String effect = table.columns().contains(GROUP.name()) ? "" : " becomes the group and";
+        String effect = table.columns().contains(GROUP.name()) ? "" : "are read as groups and ";
         return unknown.isEmpty()
                 ? table
-                : table.remarked("the status " + SheetFile.listed(unknown) + effect + " blocks no account");
+                : table.remarked(
+                        "unknown statuses, which " + effect + "block no account: " + SheetFile.listed(unknown));
     }
 
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
@@ -136,14 +130,13 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     @Override
     public SheetFile.Line repaired(SheetFile.Line line) {
         SheetFile.Line repaired = line.with(ID, Digits.repaired(line.cell(ID)));
-        if (NO_NAME.matcher(line.cell(NAME) + line.cell(FIRST) + line.cell(LAST))
-                .matches()) {
+        if (Placeholders.isNoName(line.cell(NAME) + line.cell(FIRST) + line.cell(LAST))) {
             repaired = repaired.with(NAME, "").with(FIRST, "").with(LAST, "");
         }
         for (ProfileField field : ProfileField.values()) {
             Column column = PeopleColumns.of(field);
             String cell = line.cell(column);
-            String text = cell.isEmpty() || ErrorValues.isOne(cell) ? cell : PeopleColumns.repaired(field, cell);
+            String text = cell.isEmpty() || ErrorValues.isError(cell) ? cell : PeopleColumns.repaired(field, cell);
             repaired = text.equals(cell) ? repaired : repaired.with(column, text);
         }
         return repaired;
@@ -152,7 +145,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     @Override
     public Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
         String email = line.cell(PeopleColumns.EMAIL);
-        if (NO_ADDRESS.matcher(email).matches()
+        if (Placeholders.isNoValue(email)
                 || !PeopleColumns.repaired(ProfileField.EMAIL, email).isEmpty()) {
             return Optional.empty();
         }

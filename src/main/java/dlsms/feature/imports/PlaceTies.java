@@ -38,7 +38,12 @@ final class PlaceTies {
     }
 
     static Scope placeOf(SheetFile.Line line) {
-        return new Scope(TypedText.key(line.cell(SeatTable.BRANCH)), TypedText.key(line.cell(SeatTable.AREA)));
+        return key(new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA)));
+    }
+
+    /** Returns a key that is the same for all spellings of a place. */
+    static Scope key(Scope place) {
+        return new Scope(TypedText.key(place.branch()), TypedText.key(place.area()));
     }
 
     void markPlaceUnknown(SheetFile.Line line) {

@@ -145,7 +145,7 @@ public final class ReservationImports {
                 isFullImport,
                 reader.hasStatus(),
                 reader.isOwnExport() ? Optional.of(new ExportedRows(known.users())) : Optional.empty());
-        List<Missing> missing = compare(rows, known, now, choices, job.skipped());
+        List<Missing> missing = compare(rows, known, totals, now, choices, job.skipped());
         List<StoredReservation> withdrawn = Stream.concat(
                         rows.outdated(),
                         missing.stream().filter(Missing::isDeleted).map(Missing::stored))
@@ -181,7 +181,12 @@ public final class ReservationImports {
 
     /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
     private List<Missing> compare(
-            NewReservations rows, ReservationData known, Instant now, Choices choices, SkippedRows skipped) {
+            NewReservations rows,
+            ReservationData known,
+            CountedDays totals,
+            Instant now,
+            Choices choices,
+            SkippedRows skipped) {
         if (rows.all().isEmpty()) {
             return List.of();
         }
@@ -190,7 +195,6 @@ public final class ReservationImports {
         long until = rows.all().stream().mapToLong(ReservationRow::end).max().orElseThrow();
         Set<String> branches =
                 rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
-        var totals = new CountedDays(gateway.machine().history(), known.calendars());
         List<Missing> missing = new ArrayList<>();
         // A row that was skipped for an overlap must not replace the row that was imported instead.
         for (StoredReservation each :

@@ -35,25 +35,18 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Parses the rows of a reservations table. Not thread-safe. */
 final class ReservationTable {
 
-    private static final int NOON_MINUTES = 720;
-    private static final int MORNING_MINUTES = 420;
     private static final int SAMPLED_ROWS = 1_000;
     private static final Optional<String> NO_ID = Optional.of("");
     private static final Pattern PARTY_SIZES = Pattern.compile("[1-9][0-9]{0,2}|1000");
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
     private static final Duration SHORTEST_STAY = Duration.ofMinutes(1);
-
-    /** Placeholders that database exports use for a missing value. */
-    private static final Set<String> NOTHING = Set.of("", "-", "–", "—", "null", "n/a", "na", "none", "\\n");
 
     private final MomentCells moments;
     private final KnownNames names;
@@ -80,33 +73,7 @@ final class ReservationTable {
         this.calendars = calendars;
         this.now = now;
         this.cells = cells;
-        twelveHourLine(table)
-                .ifPresent(line -> cells.problem("the file seems to use a 12-hour clock without am and pm: row "
-                        + line.row() + " lasts from " + line.cell(START) + " to " + line.cell(END)
-                        + ", and no time is after 12:59. Add am and pm, or write times such as 13:00"));
-    }
-
-    /** Returns a line that runs past one o'clock, if no time in the table shows which half of the day it means. */
-    private Optional<SheetFile.Line> twelveHourLine(SheetFile.Table table) {
-        Optional<SheetFile.Line> found = Optional.empty();
-        for (SheetFile.Line line : table.lines()) {
-            ImportJob.checkCancelled();
-            Optional<Moment> start = moments.moment(line.cell(START));
-            Optional<Moment> end = moments.moment(line.cell(END));
-            if (Stream.concat(start.stream(), end.stream()).anyMatch(time -> !time.canBeEitherHalf())) {
-                return Optional.empty();
-            }
-            if (found.isEmpty() && start.isPresent() && end.isPresent() && endsInAfternoon(start.get(), end.get())) {
-                found = Optional.of(line);
-            }
-        }
-        return found.filter(any -> table.lines().size() > 1); // a single row reports its own problem
-    }
-
-    /** Returns whether the times look like 11:00 to 1:00, and not like a start and an end that were mixed up. */
-    private static boolean endsInAfternoon(Moment start, Moment end) {
-        return end.minutes() < Math.min(start.minutes(), MORNING_MINUTES)
-                && (end.date().isEmpty() || end.date().equals(start.date()));
+        TwelveHourClock.problem(table, moments).ifPresent(cells::problem);
     }
 
     /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */
@@ -247,7 +214,7 @@ final class ReservationTable {
 
     /** A date and a time that were joined have a placeholder each. */
     private static boolean isNothing(String cell) {
-        return NOTHING.containsAll(List.of(cell.toLowerCase(Locale.ROOT).split(" ")));
+        return cell.isEmpty() || Stream.of(cell.split(" ")).allMatch(Placeholders::isNoValue);
     }
 
     /** Drops the seconds in other systems' files, so that a copy saved by a spreadsheet gives the same result. */
@@ -257,7 +224,7 @@ final class ReservationTable {
 
     private Optional<String> sourceId(SheetFile.Line line) {
         String id = line.cell(SOURCE_ID);
-        if (ErrorValues.isOne(id)) {
+        if (ErrorValues.isError(id)) {
             cells.problem(line, SOURCE_ID, ErrorValues.PROBLEM);
         } else if (id.length() > ImportSource.ID_CHARS_MAX) {
             cells.problem(line, SOURCE_ID, "the id has more than " + ImportSource.ID_CHARS_MAX + " characters");
@@ -272,7 +239,7 @@ final class ReservationTable {
         if (day.isEmpty() || end.isEmpty()) {
             return Optional.empty();
         }
-        if (isHalfUnclear(start.get(), end.get())) {
+        if (TwelveHourClock.isAmbiguous(start.get(), end.get())) {
             cells.problem(
                     line,
                     END,
@@ -283,26 +250,13 @@ final class ReservationTable {
         // 22:00 to 02:00 ends on the next day, but 9:00 to 5:00 does not, because it may mean 5 p.m.
         int until = end.get().minutes();
         boolean isNextDay =
-                until < start.get().minutes() && (until == 0 || start.get().minutes() >= NOON_MINUTES);
+                until < start.get().minutes() && (until == 0 || start.get().minutes() >= TwelveHourClock.NOON_MINUTES);
         var slot = new Slot(
                 instant(start.get(), day.get(), zone),
                 instant(end.get(), day.get().plusDays(isNextDay ? 1 : 0), zone));
         Optional<String> problem = problem(slot);
         problem.ifPresent(text -> cells.problem(line, END, "'" + line.cell(END) + "' " + text));
         return problem.isEmpty() ? Optional.of(slot) : Optional.empty();
-    }
-
-    /** Returns whether a missing am or pm may have added twelve hours, as from 12:00 to 1:00 or 1:00 to 3:00 pm. */
-    private static boolean isHalfUnclear(Moment start, Moment end) {
-        if (end.isHalfSaid()) {
-            return start.canBeEitherHalf() && start.minutes() + NOON_MINUTES < end.minutes();
-        }
-        return end.date().isEmpty()
-                && end.canBeEitherHalf()
-                && (start.isHalfSaid() || start.canBeEitherHalf())
-                && start.minutes() >= NOON_MINUTES
-                && end.minutes() < start.minutes()
-                && start.minutes() < end.minutes() + NOON_MINUTES;
     }
 
     /** Ends the slot at an early check-out, because the other system may have given the seat to somebody else. */

@@ -18,7 +18,7 @@ final class SkippedRows {
 
     private static final int ROUNDS_MAX = 20;
 
-    /** Only invalid periods in a table of opening hours can reach this limit. */
+    /** Only invalid rows with periods in a table of opening hours can reach this limit. */
     static final int TIES_MAX = 500_000;
 
     private final boolean isAllowed;
@@ -87,7 +87,7 @@ final class SkippedRows {
     /** Records a problem. One that is still reported after its row was skipped concerns the whole file. */
     void note(ImportReport.Problem problem) {
         if (problem.row() == 0 || skipped.containsKey(problem.row())) {
-            prevent();
+            noteFileProblem();
         } else if (isAllowed && found.size() <= ROWS_MAX) {
             found.merge(problem.row(), problem, SkippedRows::joined);
         }
@@ -103,7 +103,7 @@ final class SkippedRows {
     }
 
     /** Records that skipping rows can't solve a problem. */
-    void prevent() {
+    void noteFileProblem() {
         hasFileProblem = true;
     }
 
@@ -119,6 +119,11 @@ final class SkippedRows {
         return !hasFileProblem && !found.isEmpty();
     }
 
+    /** Returns whether the round must find every problem, because its invalid rows can still be skipped. */
+    boolean needsAllProblems() {
+        return canSkipMore() && skipped.size() + found.size() <= ROWS_MAX;
+    }
+
     /** Skips the rows with problems and those that are tied to them. Returns the refusal if this exceeds a limit. */
     Optional<String> endRound() {
         Map<Integer, Integer> causes = new HashMap<>();
@@ -131,14 +136,14 @@ final class SkippedRows {
                         row, new ImportReport.Problem(row, "", "can be imported only together with row " + cause));
             }
         }
-        boolean isTooTangled = ++rounds > ROUNDS_MAX || ties > TIES_MAX;
+        boolean exceedsRoundLimits = ++rounds > ROUNDS_MAX || ties > TIES_MAX;
         found.clear();
         groups = new RowGroups();
         ties = 0;
         if (skipped.size() > ROWS_MAX) {
             return Optional.of("more than " + ROWS_MAX + " rows would be skipped (limit skippedRowsMax)");
         }
-        return isTooTangled
+        return exceedsRoundLimits
                 ? Optional.of("too many of the invalid rows depend on each other (limit skipRoundsMax)")
                 : Optional.empty();
     }

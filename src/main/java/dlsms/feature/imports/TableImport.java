@@ -98,10 +98,10 @@ final class TableImport<W, R extends StateRecord> {
                     .orElse(0);
             rows.cells().problem(row, "", why.text());
             if (why.refusal() == Refusal.LIMIT_REACHED) {
-                job.skipped().prevent();
+                job.skipped().noteFileProblem();
             }
             // The rules stop at the first refused row. All such rows must be found if they are to be skipped.
-            return job.skipped().canSkipMore() ? why.item().orElseThrow() : ImportJob.BATCH_ROWS;
+            return job.skipped().needsAllProblems() ? why.item().orElseThrow() : ImportJob.BATCH_ROWS;
         }
         displaced.add(job, decision);
         decision.events().stream()

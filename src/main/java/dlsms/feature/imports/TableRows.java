@@ -116,7 +116,7 @@ final class TableRows {
 
     void problem(SheetFile.Line line, Column column, String text) {
         String cell = line.cell(column);
-        problem(line.row(), column.name(), ErrorValues.isOne(cell) ? "'" + cell + "' " + ErrorValues.PROBLEM : text);
+        problem(line.row(), column.name(), ErrorValues.isError(cell) ? "'" + cell + "' " + ErrorValues.PROBLEM : text);
     }
 
     /** Reports a table-level problem. */
@@ -164,7 +164,7 @@ final class TableRows {
 
     private static Optional<String> damage(Column column, String cell) {
         // Digits checks IDs and cards, because it accepts those that exist.
-        if (ErrorValues.isOne(cell) && column != PeopleColumns.ID && column != PeopleColumns.CARD) {
+        if (ErrorValues.isError(cell) && column != PeopleColumns.ID && column != PeopleColumns.CARD) {
             return Optional.of(ErrorValues.PROBLEM);
         }
         if (!NUMBERED.contains(column.name()) && ZERO.matcher(cell).matches()) {
@@ -249,7 +249,7 @@ final class TableRows {
 
     /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */
     void once(SheetFile.Line line, Column column, String key) {
-        if (!key.isEmpty() && !ErrorValues.isOne(line.cell(column))) {
+        if (!key.isEmpty() && !ErrorValues.isError(line.cell(column))) {
             int before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
             if (before > 0) {
                 problem(line, column, "'" + line.cell(column) + "' stands in row " + before + " already");

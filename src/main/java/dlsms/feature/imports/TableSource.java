@@ -62,7 +62,7 @@ record TableSource(
     private ImportReport importValidRows(
             ImportJob job, SheetFile.Table table, Function<SheetFile.Table, ImportReport> work) {
         SkippedRows skipped = job.skipped();
-        if (SkippedRowsFile.isOne(table)) {
+        if (SkippedRowsFile.isSourceOf(table)) {
             skipped.setFileOfSkippedRows();
         }
         SheetFile.Table mapped = prepare.apply(job.mapping().applyTo(table));

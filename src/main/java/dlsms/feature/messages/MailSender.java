@@ -150,7 +150,7 @@ public final class MailSender implements Sender, AutoCloseable {
     }
 
     /** Sends an English email to an operator, ignoring the hourly limit. */
-    public Delivery tell(String subject, List<String> lines, String target) {
+    public Delivery sendToOperator(String subject, List<String> lines, String target) {
         return sendNow("operator", new MessageText(Translations.bundled().choose(), subject, "", lines), target);
     }
 

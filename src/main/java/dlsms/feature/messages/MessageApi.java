@@ -72,8 +72,9 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void updateMessageSettings(UpdateMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
-        Optional<String> language = Optional.of(request.getLanguage()).filter(any -> request.hasLanguage());
-        Optional<String> pageLanguage = Optional.of(request.getPageLanguage()).filter(any -> request.hasPageLanguage());
+        Optional<String> language = request.hasLanguage() ? Optional.of(request.getLanguage()) : Optional.empty();
+        Optional<String> pageLanguage =
+                request.hasPageLanguage() ? Optional.of(request.getPageLanguage()) : Optional.empty();
         Replies.send(
                 to,
                 incoming -> choices(request.getChoicesList())

@@ -49,9 +49,9 @@ final class CsvRows implements RawRows {
     /** Returns one way to read the file for each possible separator. */
     static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
         // A file of skipped rows is UTF-8, and may be imported with the options of its original.
-        TextFile text = encoding.filter(any -> !TextFile.hasUtf8Mark(file))
-                .map(charset -> new TextFile(file, charset))
-                .orElseGet(() -> TextFile.of(file));
+        TextFile text = encoding.isEmpty() || TextFile.hasUtf8Mark(file)
+                ? TextFile.of(file)
+                : new TextFile(file, encoding.get());
         Matcher declared = SEPARATOR_LINE.matcher(start(text, SEPARATOR_LINE_CHARS_MAX));
         return declared.lookingAt()
                 ? List.of(new CsvRows(text, declared.group(1).charAt(0), declared.end(), budget))

@@ -20,7 +20,7 @@ public final class ErrorValues {
 
     private ErrorValues() {}
 
-    public static boolean isOne(String cell) {
+    public static boolean isError(String cell) {
         return (cell.startsWith("#") || cell.indexOf(':') > 2)
                 && ERROR.matcher(cell).matches();
     }

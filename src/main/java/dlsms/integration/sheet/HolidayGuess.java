@@ -168,7 +168,7 @@ public enum HolidayGuess {
     private static boolean hasSeveralPlaces(VEvent event) {
         return Optional.ofNullable(event.getLocation())
                 .map(location -> location.getValue())
-                .filter(places -> places.contains(","))
+                .filter(places -> places.contains(",") && !has(HolidayWords.ADDRESS, places))
                 .isPresent();
     }
 

@@ -67,6 +67,9 @@ final class HolidayWords {
     static final Pattern LISTS_REGIONS = words("^(?!(?:\\w+ )?(?:holiday|feiertag))"
             + "(?-i:(?:\\p{Lu}[^\\s.,]*+,? (?:and )?)*+\\p{Lu}[^\\s.,]{3,}+)\\. \\S");
 
+    /** Matches a location that is a building or a street address. */
+    static final Pattern ADDRESS = words("(?<![-\\d])\\d|library|biblio|\\b(?:street|road|avenue)\\b|stra(?:ß|ss)e");
+
     /** Matches a remark in brackets, or after a dash. */
     static final Pattern REMARK = words("(?:[(（\\[【]|\\s[-–]\\s)([^()（）\\[\\]【】]*+)[)）\\]】]?");
 
@@ -111,7 +114,8 @@ final class HolidayWords {
 
     /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
     static final Pattern IS_OBSERVANCE =
-            words("^(?:observance|gedenktag|season)\\b|d.observance|to hide observances|google(?!\\.\\w)|节气|纪念日");
+            words("^(?:observance|gedenktag|season)\\b|d.observance|to hide observances|节气|纪念日"
+                    + "|google(?!\\.\\w|\\W(?:meet|hangout|chat|map|doc|drive|form|sheet|slide|classroom))");
 
     static final Pattern OBSERVANCES =
             words("valentine|(?:mother|father|parent|grandparent|teacher|women|children|april fool)(?:s|'s|’s|s'"

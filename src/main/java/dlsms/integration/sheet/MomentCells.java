@@ -132,14 +132,14 @@ public final class MomentCells {
      * @param minutes the minutes after midnight
      * @param seconds the part of a minute, which {@link #at} ignores
      * @param offset the UTC offset, or empty for a local time
-     * @param isHalfSaid whether the text contains am or pm
+     * @param hasAmPm whether the text contains am or pm
      */
     public record Moment(
-            Optional<LocalDate> date, int minutes, Duration seconds, Optional<ZoneOffset> offset, boolean isHalfSaid) {
+            Optional<LocalDate> date, int minutes, Duration seconds, Optional<ZoneOffset> offset, boolean hasAmPm) {
 
         /** Returns whether the time could be from a 12-hour clock without am or pm. */
-        public boolean canBeEitherHalf() {
-            return !isHalfSaid && offset.isEmpty() && minutes >= ONE_AM_MINUTES && minutes < ONE_PM_MINUTES;
+        public boolean mayLackAmPm() {
+            return !hasAmPm && offset.isEmpty() && minutes >= ONE_AM_MINUTES && minutes < ONE_PM_MINUTES;
         }
 
         /** @param day the date to use if the cell has none */
@@ -191,7 +191,7 @@ public final class MomentCells {
                     .map(text -> Duration.parse("PT" + text + "S"))
                     .orElse(Duration.ZERO);
             return Optional.of(new Moment(
-                    date, clock.get().minutes(), seconds, offset, clock.get().isHalfSaid()));
+                    date, clock.get().minutes(), seconds, offset, clock.get().hasAmPm()));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
@@ -231,7 +231,7 @@ public final class MomentCells {
     }
 
     private static Moment local(Optional<LocalDate> date, TimeCells.Clock clock) {
-        return new Moment(date, clock.minutes(), Duration.ZERO, Optional.empty(), clock.isHalfSaid());
+        return new Moment(date, clock.minutes(), Duration.ZERO, Optional.empty(), clock.hasAmPm());
     }
 
     private static Moment local(Optional<LocalDate> date, int minutes) {

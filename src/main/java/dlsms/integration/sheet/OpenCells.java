@@ -177,12 +177,12 @@ public final class OpenCells {
     }
 
     private static boolean isUnclear(TimeCells.Clock opens, TimeCells.Clock closes) {
-        if (closes.isHalfSaid()) {
+        if (closes.hasAmPm()) {
             return opens.canBeLater() && opens.later() < closes.minutes(); // such as 8:00 to 10:00 pm
         }
         boolean endsEarly = closes.minutes() < opens.minutes() && closes.minutes() < LATE_MORNING; // 9:00 to 5:00
         boolean isNoonHour = opens.minutes() >= NOON && opens.minutes() < ONE_PM; // 12:00 to 1:00
         return closes.canBeLater()
-                && (opens.isHalfSaid() || isNoonHour || opens.canBeLater() && (endsEarly || opens.minutes() < MORNING));
+                && (opens.hasAmPm() || isNoonHour || opens.canBeLater() && (endsEarly || opens.minutes() < MORNING));
     }
 }

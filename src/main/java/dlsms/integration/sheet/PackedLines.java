@@ -118,6 +118,6 @@ final class PackedLines {
 
     /** Joins two cells with the same name. An error value replaces the other cell, so that it is still recognized. */
     private static String joined(String one, String next) {
-        return ErrorValues.isOne(one) ? one : ErrorValues.isOne(next) ? next : (one + " " + next).strip();
+        return ErrorValues.isError(one) ? one : ErrorValues.isError(next) ? next : (one + " " + next).strip();
     }
 }

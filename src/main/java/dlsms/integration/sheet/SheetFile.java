@@ -31,6 +31,11 @@ public sealed interface SheetFile {
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
+    /** Lists row numbers for a remark, such as "rows 2, 3". */
+    static String listedRows(List<Integer> rows) {
+        return (rows.size() == 1 ? "row " : "rows ") + listed(rows);
+    }
+
     /**
      * A table that was read successfully.
      *

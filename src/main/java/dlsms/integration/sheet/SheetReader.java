@@ -28,7 +28,7 @@ public final class SheetReader {
     /** The other workbook formats that are ZIP archives, by an entry that identifies them. */
     private static final Map<String, String> OTHER_WORKBOOKS = Map.of(
             "content.xml", "an OpenDocument file (.ods)",
-            "Index/Document.iwa", "a file of Apple Numbers",
+            "Index/Document.iwa", "an Apple Numbers file",
             "xl/workbook.bin", "a binary Excel file (.xlsb)");
 
     private final List<Column> known;
@@ -107,7 +107,7 @@ public final class SheetReader {
         }
     }
 
-    /** Passes on the titles and the unchanged rows of a file from which this reader has read a table. */
+    /** Passes on the titles and rows from which this reader has read a table, with number formats but no mapping. */
     void readAgain(
             byte[] file,
             Optional<Charset> encoding,
@@ -283,7 +283,7 @@ public final class SheetReader {
     }
 
     private static String aboutRows(String remark, List<Integer> rows) {
-        return rows.isEmpty() ? "" : ", " + remark + (rows.size() == 1 ? " row " : " rows ") + SheetFile.listed(rows);
+        return rows.isEmpty() ? "" : ", " + remark + " " + SheetFile.listedRows(rows);
     }
 
     private List<Integer> placesOf(Column.Content content, TitleRow top) {

@@ -40,7 +40,7 @@ public final class SkippedRowsFile {
     }
 
     /** Returns whether a table was read from such a file. */
-    public static boolean isOne(SheetFile.Table table) {
+    public static boolean isSourceOf(SheetFile.Table table) {
         return table.titles().containsKey(REASON_TITLE);
     }
 

@@ -124,10 +124,10 @@ public final class TimeCells {
      * A time of day.
      *
      * @param minutes the minutes after midnight
-     * @param isHalfSaid whether the text contains am or pm
+     * @param hasAmPm whether the text contains am or pm
      * @param canBeLater whether the time could also mean the afternoon, as 5:00 does on a 12-hour clock
      */
-    record Clock(int minutes, boolean isHalfSaid, boolean canBeLater) {
+    record Clock(int minutes, boolean hasAmPm, boolean canBeLater) {
 
         int later() {
             return minutes + HALF_DAY_HOURS * HOUR_MINUTES;

@@ -12,8 +12,9 @@ import java.util.TreeSet;
  */
 public final class WideRows {
 
-    public static final String PROBLEM = "the row has more cells than titles: put quotation marks around a text with"
-            + " a comma or semicolon, or give the last column a title";
+    public static final String PROBLEM = "the row has more cells than titles. In a CSV file, put quotation marks around"
+            + " a text with a comma or semicolon. In a spreadsheet, move the texts under their titles and empty the"
+            + " other cells. Or give the last column a title";
 
     private final RawRows.Row header;
     private final List<Integer> withSurplusText = new ArrayList<>();

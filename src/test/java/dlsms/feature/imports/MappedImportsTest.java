@@ -440,7 +440,7 @@ class MappedImportsTest {
         assertThat(preview("users", "id,status\nn1,Bachelor\nn2,n/a", "")
                         .get("format")
                         .getAsString())
-                .endsWith("the status 'Bachelor', 'n/a' becomes the group and blocks no account");
+                .endsWith("unknown statuses, which are read as groups and block no account: 'Bachelor', 'n/a'");
     }
 
     @Test

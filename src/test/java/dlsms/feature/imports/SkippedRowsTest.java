@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.integration.sheet.WideRows;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +92,32 @@ class SkippedRowsTest {
         assertThat(tables.take("users", file(report))).contains("\"done\":false", "the row has more cells");
         tables.take("users", file(report).replace("Smith,John", "John Smith"));
         assertThat(tables.rows("users")).anyMatch(row -> row.startsWith("S1,John Smith,ug,"));
+    }
+
+    @Test
+    void shiftedRowCanBeCorrectedInASpreadsheet() {
+        String people = "student_id,name,group\nS1,Smith, John,ug\nS2,Roy,ug";
+        byte[] workbook = bytes(take("users", people, "'skip_invalid_rows':true"));
+        assertThat(file(take("users", workbook, SKIP))).contains("move the texts under their titles");
+        List<List<String>> corrected = List.of(
+                List.of("student_id", "name", "group", "", "import_problem"),
+                List.of("S1", "Smith, John", "ug", "", "Row 2: " + WideRows.PROBLEM));
+        assertThat(take("users", SheetWriter.file(corrected, true), SKIP).toString())
+                .contains("\"added\":1", "\"done\":true");
+    }
+
+    @Test
+    void listWithAShiftedRowFindsNobodyMissing() {
+        byte[] people = "name,student_id\nRoy,S2021001\nSmith, John,S2021002".getBytes(StandardCharsets.UTF_8);
+        String request = "{'file':'" + Base64.getEncoder().encodeToString(people) + "'}";
+        assertThat(staff.send("POST /v1/users:findMissing", request).body())
+                .contains("row 3: the row has more cells than titles");
+    }
+
+    @Test
+    void placeholdersForASourceIdTieNoRows() {
+        String table = BOOKINGS + booking("", "R1", -5, "nan,nan") + booking("", "R9", -4, ",nan");
+        assertThat(skippedRows(take("reservations", table, SKIP))).containsExactly(3);
     }
 
     @Test
@@ -222,6 +250,18 @@ class SkippedRowsTest {
     }
 
     @Test
+    void refusedRowsAreNotSearchedOnceTooManyAreInvalid() {
+        String invalid = IntStream.rangeClosed(0, SkippedRows.ROWS_MAX)
+                .mapToObj(",Oak,Hall,X%d,maybe\n"::formatted)
+                .collect(Collectors.joining());
+        String unknown =
+                IntStream.range(900, 930).mapToObj("%d,Oak,Hall,,\n"::formatted).collect(Collectors.joining());
+        JsonObject report = take("seats", "number,branch,area,label,power\n" + invalid + unknown, SKIP);
+        assertThat(report.get("problem_count").getAsInt())
+                .isStrictlyBetween(SkippedRows.ROWS_MAX, SkippedRows.ROWS_MAX + 30);
+    }
+
+    @Test
     void problemsOfTheWholeFileStillPreventTheImport() {
         String export = new String(tables.export("seats", "CSV"), StandardCharsets.UTF_8);
         int next = tables.rows("seats").size() + 1;
@@ -247,6 +287,14 @@ class SkippedRowsTest {
                 .singleElement()
                 .asString()
                 .contains("2040-12-24");
+    }
+
+    @Test
+    void periodIsTiedOnlyToTheRowsOfItsWeekdays() {
+        String table = "branch,date,weekday,opens,closes\nOak,2040-08-01 - 2040-08-31,Mo-Fr,8:00,late\n"
+                + "Oak,2040-08-01 - 2040-08-31,Sa,8:00,12:00\nOak,2040-08-06,,6:00,7:00\n"
+                + "Oak,2040-12-31,Tu,8:00,12:00\nOak,2040-12-31,,14:00,16:00"; // a Monday
+        assertThat(skippedRows(take("openingHours", table, SKIP))).containsExactly(2, 4, 5, 6);
     }
 
     @ParameterizedTest

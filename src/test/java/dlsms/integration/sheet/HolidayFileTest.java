@@ -58,6 +58,13 @@ class HolidayFileTest {
         assertThat(found(file).days()).extracting(HolidayFile.Day::guess).containsExactly(HolidayGuess.REGIONAL);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Main Library\\, 12 High St", "Unter den Linden 8\\, Berlin", "High Street\\, Oxford"})
+    void addressIsNoListOfRegions(String address) {
+        String event = event("DTSTART;VALUE=DATE:20270815", "SUMMARY:Assumption", "LOCATION:" + address);
+        assertThat(closed("X-WR-CALNAME:Holidays\r\n", event)).containsExactly("2027-08-15");
+    }
+
     @Test
     void allDayEventsAreHolidaysExcludingTheirEndDate() {
         HolidayFile.Found found = found(calendar(
@@ -201,6 +208,7 @@ class HolidayFileTest {
                 "HOLIDAY | Christmas Day | TRANSP:TRANSPARENT",
                 "OBSERVANCE | Fête des Mères | DESCRIPTION:Journée d'observance\\nVoir Paramètres Google Agenda",
                 "OBSERVANCE | 節分 | DESCRIPTION:祭日\\n非表示にするにはGoogle カレンダーの設定",
+                "HOLIDAY | Good Friday | DESCRIPTION:Join with Google Meet: https://meet.google.com/abc",
                 "HOLIDAY | Good Friday | DESCRIPTION:See https://sites.google.com/library",
                 "HOLIDAY | Library closed\\, reopens 9am Tuesday | TRANSP:TRANSPARENT",
                 "HOLIDAY | Closed (regular hours resume Monday) | TRANSP:TRANSPARENT",

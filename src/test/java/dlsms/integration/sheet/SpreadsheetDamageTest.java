@@ -170,7 +170,7 @@ class SpreadsheetDamageTest {
                 "#¡VALOR!", "#¿NOMBRE?", "#Н/Д", "#ЗНАЧ!", "#DELING.DOOR.0!", "#SAKNAS!", "#名称?", "Err:502", "####"
             })
     void errorValuesAreRecognizedInAnyLanguage(String cell) {
-        assertThat(ErrorValues.isOne(cell)).isTrue();
+        assertThat(ErrorValues.isError(cell)).isTrue();
     }
 
     @Test
@@ -192,7 +192,7 @@ class SpreadsheetDamageTest {
 
     @Test
     void labelsWithANumberSignAreNoErrorValues() {
-        assertThat(List.of("#1", "#A", "#A12", "#QUIET", "Room: 502")).noneMatch(ErrorValues::isOne);
+        assertThat(List.of("#1", "#A", "#A12", "#QUIET", "Room: 502")).noneMatch(ErrorValues::isError);
     }
 
     @Test
