@@ -5,6 +5,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.SeatState;
 import dlsms.integration.sheet.HolidayFile;
 import dlsms.service.Call;
@@ -78,13 +79,20 @@ public final class Holidays {
         return state.places()
                 .find(typed)
                 .map(scope -> new PlaceCalendar(
-                        scope.branch(),
+                        branchOf(state, scope),
                         state.calendars().at(scope),
                         state.calendars().get(scope).stream()
                                 .flatMap(set -> set.hours().special().entrySet().stream())
                                 .filter(day -> !day.getValue().open().isEmpty())
                                 .map(day -> day.getKey())
                                 .collect(Collectors.toSet())));
+    }
+
+    /** Returns the place's branch. A library with only one branch is that branch. */
+    private static String branchOf(SeatState state, Scope scope) {
+        List<String> branches =
+                state.seats().stream().map(Seat::branch).distinct().limit(2).toList();
+        return scope.branch().isEmpty() && branches.size() == 1 ? branches.getFirst() : scope.branch();
     }
 
     /** Reads one calendar at a time, which bounds the memory, and skips those whose callers have gone meanwhile. */

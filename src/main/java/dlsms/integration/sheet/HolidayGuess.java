@@ -124,7 +124,8 @@ public enum HolidayGuess {
      *
      * @param branch the name of the place's branch, or empty for the whole library
      */
-    HolidayGuess at(String branch, String title) {
+    HolidayGuess at(String branch, String wholeTitle) {
+        String title = HolidayWords.ADVICE.matcher(wholeTitle).replaceFirst("");
         String own = branch.toLowerCase(Locale.ROOT);
         List<String> named = HolidayWords.NAMED_LIBRARY
                 .matcher(title)

@@ -58,11 +58,18 @@ final class HolidayWords {
 
     /** Matches the name of one library among several, such as "Law Library", but not "the library". */
     static final Pattern NAMED_LIBRARY = words("\\b(?!(?:the|all|our|and|whole|entire|university|college|campus|closed"
-            + "|(?:holi|mon|tues|wednes|thurs|fri|satur|sun)?day|eve|break|christmas|easter|thanksgiving) )"
+            + "|both|of|for|year(?:['’]s)?|(?:holi|mon|tues|wednes|thurs|fri|satur|sun)?days?"
+            + "|eve|break|christmas|easter|thanksgiving) )"
             + "\\p{L}[\\p{L}'’]*+ librar(?:y|ies)\\b|\\blibrary of \\w+"
             + "|\\b(?!universitäts|hochschul)\\w+bibliothek\\b(?: (?!geschlossen)(?-i:\\p{Lu})\\w+)?"
-            + "|\\bbibliothek (?-i:\\p{Lu})\\w+(?<!tag|heute|ostern|weihnachten)(?= geschlossen)"
-            + "|\\bbibliot(?:hèque|eca) de \\w+|\\p{IsHan}{2}分馆|[\\p{IsHan}&&[^大]]学图书馆");
+            + "|\\bbibliothek (?-i:\\p{Lu})\\w+"
+            + "(?<!tag|mittwoch|heute|ostern|pfingsten|himmelfahrt|weihnachten|heiligabend|silvester|neujahr)"
+            + "(?= geschlossen)"
+            + "|\\bbibliot(?:hèque|eca) de (?!l.universit|la universi)\\w+"
+            + "|\\p{IsHan}{2}分馆|[\\p{IsHan}&&[^大]]学图书馆");
+
+    /** Matches the advice where to go instead, which names a library that is open. */
+    static final Pattern ADVICE = words("\\b(?:please|use|visit|bitte)\\b.*");
 
     static final Pattern IS_REGIONAL =
             words("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) holiday|\\b(?:only|nur) in\\b|\\bonly\\W*$"
