@@ -82,8 +82,10 @@ final class PartyPresence {
                     ? Optional.empty()
                     : change(context, room, room.user(), true);
         }
-        return room.members().containsAll(earlier)
-                        || room.members().stream().anyMatch(member -> isThere(context, room, member))
+        boolean wasThere = earlier.stream()
+                .anyMatch(
+                        member -> !room.members().contains(member) && RemovedGuests.wasThere(context, before, member));
+        return !wasThere || room.members().stream().anyMatch(member -> isThere(context, room, member))
                 ? Optional.empty()
                 : DepartureRules.lastGuestRemoved(context, room);
     }

@@ -45,10 +45,14 @@ final class RemovedGuests {
         return PartyPresence.changed(room, after);
     }
 
+    /** An erased account has no passages, so the host gets the benefit of the doubt. */
+    static boolean wasThere(RuleContext context, Reservation before, UserId guest) {
+        return PartyPresence.isSeen(context, before, guest)
+                || context.state().accounts().orErased(guest).isErased();
+    }
+
     private static Optional<Instant> presentUntil(RuleContext context, Reservation room, UserId guest) {
-        // An erased account has no passages, so the host gets the benefit of the doubt.
-        if (PartyPresence.isSeen(context, room, guest)
-                || context.state().accounts().orErased(guest).isErased()) {
+        if (wasThere(context, room, guest)) {
             return Optional.of(context.now());
         }
         // A break that began with a guest's exit already excuses the host.

@@ -305,6 +305,18 @@ class PartyChangesTest {
     }
 
     @Test
+    void declineOfAnAbsentGuestStartsNoBreakForAHostWhoReturnedWithoutTheGate() {
+        passes(ann, true, "08:00");
+        passes(ann, false, "09:00");
+        accepted(ann.checksIn(room));
+        accepted(ben.confirms(room));
+
+        accepted(ben.declines(room));
+
+        assertThat(current().isAway()).isFalse();
+    }
+
+    @Test
     void earlyDeclineDoesNotExcuseARoomThatIsReportedEmptyLater() {
         campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
         accepted(ben.confirms(room));
