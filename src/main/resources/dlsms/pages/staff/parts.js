@@ -100,14 +100,15 @@ export const box = (label, name, isOn, changed) => html`
 /**
  * @param {string} label
  * @param {string} name
- * @param {{id: string | number, text: string}[]} choices
+ * @param {{id: string | number, text: string, lang?: string}[]} choices
  * @param {string | number} [chosen]
  * @param {(event: Event) => void} [changed]
  */
 export const select = (label, name, choices, chosen, changed) => html`
   <label class="field">${label}
     <select name=${name} @change=${changed ?? nothing}>${choices.map((each) => html`
-      <option value=${each.id} ?selected=${String(each.id) === String(chosen)}>${each.text}</option>`)}
+      <option value=${each.id} lang=${each.lang ?? nothing} ?selected=${String(each.id) === String(chosen)}
+        >${each.text}</option>`)}
     </select></label>`;
 
 export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', text: each.name || each.id || '' }));

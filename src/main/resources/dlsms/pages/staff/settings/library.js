@@ -49,7 +49,7 @@ const settings = () => html`
         ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
         ${field(say('staff.library-contact'), 'contact', state.draft.contact)}
         ${select(say('field.default_language'), 'default_language',
-    Object.entries(languages).map(([id, text]) => ({ id, text })), state.draft.default_language ?? 'en')}
+    Object.entries(languages).map(([id, text]) => ({ id, text, lang: id })), state.draft.default_language ?? 'en')}
         <label class="field">${say('staff.logo')}
           <input type="file" name="logo" accept=${pictures} @change=${choose}></label>
         ${state.draft.logo ? html`

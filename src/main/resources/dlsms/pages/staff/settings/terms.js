@@ -54,7 +54,7 @@ function editor(saved) {
         <summary>${say('field.terms_translations')} (${Object.values(translations).filter(Boolean).length})</summary>
         <p class="small">${say('staff.terms-translations-how')}</p>
         ${Object.entries(translations).map(([tag, each]) => html`
-          <label class="field">${languageName(tag)}
+          <label class="field"><span lang=${tag}>${languageName(tag)}</span>
             <textarea name=${tag} lang=${tag} rows="6" dir="auto" maxlength=${textCharactersMax} .value=${each}
               ></textarea></label>`)}
       </details>
