@@ -117,8 +117,8 @@ class RoomDevicesTest {
         VEvent before = events(plain).getFirst();
         assertThat(before.getStatus().isTentative()).isTrue();
 
+        forward(1); // the sequence number is derived from the time
         lane.staff(hers + ":decide", "{'approve':true}");
-        forward(1);
         assertThat(open("A1")).isEqualTo("RESERVED");
         VEvent after = events(plain).getFirst();
         assertThat(after.getStatus().isConfirmed()).isTrue();

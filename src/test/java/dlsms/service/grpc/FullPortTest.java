@@ -123,7 +123,7 @@ class FullPortTest {
 
     @Test
     void unfinishedRequestsAreAbortedBeforeTheyExhaustMemory() {
-        var stranger = loopback.nobody().on(connectFrom("127.0.0.2"));
+        var stranger = loopback.nobody().with("grpc-timeout", "60S").on(connectFrom("127.0.0.2"));
         var large = LoginRequest.newBuilder().setStudentId("x".repeat(7 << 20)).build();
         for (int i = 0; i < 12; i++) {
             begin(stranger, AuthServiceGrpc.getLoginMethod(), large);
