@@ -24,7 +24,7 @@ final class PartyCodec {
     static dlsms.wire.command.Party encode(Party party) {
         var record = encode(party.people(), party.guests())
                 .setConfirmationsNeeded(party.confirmationsNeeded())
-                .setApproved(party.approved())
+                .setApproved(party.approved()).setConfirmedLate(party.confirmedLate())
                 .setGuestLeftLast(party.guestLeftLast());
         party.present().forEach(member -> record.addPresent(member.value()));
         party.confirmBy().map(Micros::of).ifPresent(record::setConfirmBy);
@@ -62,7 +62,7 @@ final class PartyCodec {
                 record.getConfirmationsNeeded(),
                 ValueCodec.optional(record.hasConfirmBy(), record.getConfirmBy()),
                 ValueCodec.optional(record.hasApproveBy(), record.getApproveBy()),
-                record.getApproved(),
+                record.getApproved(), record.getConfirmedLate(),
                 record.getPresentList().stream().map(UserId::new).toList(),
                 record.getGuestLeftLast(),
                 record.hasGuestRemoval() ? Optional.of(decode(record.getGuestRemoval())) : Optional.empty());

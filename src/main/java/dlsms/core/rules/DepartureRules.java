@@ -103,7 +103,7 @@ final class DepartureRules {
                 && !context.now().isBefore(there.slot().start());
     }
 
-    static boolean isReportedLate(RuleContext context, Instant passage) {
+    private static boolean isReportedLate(RuleContext context, Instant passage) {
         return passage.plus(LATE).isBefore(context.now());
     }
 

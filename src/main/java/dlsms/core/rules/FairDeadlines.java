@@ -78,18 +78,24 @@ final class FairDeadlines {
 
     /**
      * Starts a new check-in window when the last guest confirms after the start. The total time to check in at most
-     * doubles, because guests could otherwise hold the room forever by alternately declining and confirming.
+     * doubles, because guests could otherwise hold the room forever by alternately declining and confirming. If that
+     * leaves less than a full window, the host gets no penalty for missing it.
      */
     Reservation confirmed(RuleContext context, Reservation reservation) {
+        if (!hasStarted(context, reservation)) {
+            return reservation;
+        }
         Duration window = window(context, reservation);
         Instant begin = later(
                 reservation.staySlot().start(),
                 ReservationDetails.Origin.of(reservation).created());
         Instant deadline = earlier(context.now(), begin.plus(window)).plus(window);
-        return hasStarted(context, reservation)
-                        && deadline.isAfter(policy.releasedAt(reservation).orElseThrow())
-                ? reservation.withCheckInDeadline(Optional.of(deadline))
-                : reservation;
+        Instant current = policy.releasedAt(reservation).orElseThrow();
+        Reservation extended =
+                deadline.isAfter(current) ? reservation.withCheckInDeadline(Optional.of(deadline)) : reservation;
+        boolean isLate = context.has(Behaviour.LATE_CONFIRMATION_EXCUSES_HOST)
+                && later(deadline, current).isBefore(context.now().plus(window));
+        return isLate ? extended.with(extended.details().with(extended.party().withConfirmedLate(true))) : extended;
     }
 
     private static boolean hasStarted(RuleContext context, Reservation reservation) {

@@ -38,6 +38,7 @@ final class NoShowRules {
                 ? isLateReturn(context, reservation)
                 : cause == Cause.NO_SHOW
                         && !wasMadeTooLate(context, reservation)
+                        && !reservation.party().confirmedLate()
                         && !context.seatOf(reservation)
                                 .isReported(new Slot(reservation.slot().start(), context.now()));
         return isMissed && !Stays.isExcused(context, reservation) && !ProofRules.wereScreensOff(context, reservation);

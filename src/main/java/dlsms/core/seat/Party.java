@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param people the number of people, including the host
  * @param confirmBy the deadline for guests to confirm; empty once enough have confirmed
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
+ * @param confirmedLate whether the last guest confirmed too late for a full check-in window. From level 4 on
  * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
  *     guests is in use, from level 4 on
  * @param guestLeftLast whether the current break began with a guest's exit. From level 4 on
@@ -27,6 +28,7 @@ public record Party(
         Optional<Instant> confirmBy,
         Optional<Instant> approveBy,
         boolean approved,
+        boolean confirmedLate,
         List<UserId> present,
         boolean guestLeftLast,
         Optional<GuestRemoval> guestRemoval) {
@@ -47,7 +49,7 @@ public record Party(
             Optional<Instant> confirmBy,
             Optional<Instant> approveBy,
             boolean approved) {
-        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, List.of(), false, Optional.empty());
+        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, false, List.of(), false, Optional.empty());
     }
 
     /** Returns the earlier of the confirmation and approval deadlines, or empty if nothing is pending. */
@@ -122,8 +124,7 @@ public record Party(
                 confirmationsNeeded,
                 by,
                 approveBy,
-                approved,
-                present,
+                approved, confirmedLate, present,
                 guestLeftLast,
                 guestRemoval);
     }
@@ -138,8 +139,7 @@ public record Party(
                         confirmationsNeeded,
                         confirmBy,
                         approveBy,
-                        approved,
-                        present,
+                        approved, confirmedLate, present,
                         guestLeftLast,
                         guestRemoval)
                 .withPresence(guest, false);
@@ -160,15 +160,14 @@ public record Party(
                 confirmationsNeeded,
                 confirmBy,
                 approveBy,
-                approved,
-                members,
+                approved, confirmedLate, members,
                 guestLeftLast,
                 guestRemoval);
     }
 
     public Party withGuestLeftLast(boolean isSet) {
         return new Party(
-                people, guests, confirmationsNeeded, confirmBy, approveBy, approved, present, isSet, guestRemoval);
+                people, guests, confirmationsNeeded, confirmBy, approveBy, approved, confirmedLate, present, isSet, guestRemoval);
     }
 
     public Party with(GuestRemoval removal) {
@@ -178,8 +177,7 @@ public record Party(
                 confirmationsNeeded,
                 confirmBy,
                 approveBy,
-                approved,
-                present,
+                approved, confirmedLate, present,
                 guestLeftLast,
                 Optional.of(removal));
     }
@@ -193,10 +191,13 @@ public record Party(
                 confirmationsNeeded,
                 confirmBy.map(postponed),
                 approveBy.map(postponed),
-                approved,
-                present,
+                approved, confirmedLate, present,
                 guestLeftLast,
                 guestRemoval);
+    }
+
+    public Party withConfirmedLate(boolean isLate) {
+        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, isLate, present, guestLeftLast, guestRemoval);
     }
 
     public Party withApproval() {
@@ -206,8 +207,7 @@ public record Party(
                 confirmationsNeeded,
                 confirmBy,
                 Optional.empty(),
-                true,
-                present,
+                true, confirmedLate, present,
                 guestLeftLast,
                 guestRemoval);
     }
@@ -217,6 +217,9 @@ public record Party(
         hash.add(confirmBy.map(Micros::of).orElse(0L))
                 .add(approveBy.map(Micros::of).orElse(0L));
         present.forEach(member -> hash.add("present").add(member.value()));
+        if (confirmedLate) {
+            hash.add("confirmed late");
+        }
         if (guestLeftLast) {
             hash.add("guest left last");
         }

@@ -1,5 +1,8 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.command.PartyCommand;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.OTHER_DESK;
 import static dlsms.core.rules.Campus.ROOM;
@@ -193,5 +196,21 @@ class FairDeadlinesTest {
         accepted(campus.ben.confirms(resumed));
 
         assertKeptUntil(resumed, "08:30");
+        assertThat(isSuspended()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"08:40, true", "08:54, false"})
+    void hostIsPenalisedOnlyAfterAFullWindowWithAllGuestsConfirmed(String confirmation, boolean isPenalised) {
+        campus.sets("""
+                {"branch": "Main", "area": "Rooms", "approval_hours": 48, "confirmations_min": 1, "confirm_minutes": 90}""");
+        Reservation room = reserves(ROOM, "08:00", "12:00", campus.ben);
+        campus.waitsUntil("08:40");
+        accepted(library.does(new PartyCommand.DecideApproval(room.id(), true, false)));
+        campus.waitsUntil(confirmation);
+        accepted(campus.ben.confirms(room));
+
+        assertKeptUntil(room, "08:55");
+        assertThat(isSuspended()).isEqualTo(isPenalised);
     }
 }

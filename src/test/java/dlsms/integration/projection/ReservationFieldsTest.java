@@ -67,6 +67,7 @@ class ReservationFieldsTest {
                             Optional.of(NOW),
                             Optional.of(NOW.plusSeconds(60)),
                             false,
+                            true,
                             List.of(new UserId(1)),
                             true,
                             Optional.of(new GuestRemoval(

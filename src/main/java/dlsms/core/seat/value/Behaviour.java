@@ -236,6 +236,8 @@ public enum Behaviour {
     EARLY_CHECK_IN_OCCUPIES(Level.FOUR),
     /** Only a check-in that was not automatic can lead to a penalty for a late return. */
     LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
+    /** A host gets no penalty if the last guest confirms too late for a full check-in window. */
+    LATE_CONFIRMATION_EXCUSES_HOST(Level.FOUR),
     /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
     CONTINUATION_CHECKS(Level.FOUR),
     /** A period follows the rules for groups, releases and daily quotas of every opening day that it touches. */
