@@ -34,11 +34,13 @@ public final class HolidayFile {
     private final Map<String, Set<LocalDate>> exceptions = new HashMap<>();
     private final HolidayGuess.Source source;
     private final Window window;
+    private final ClosureTitles place;
     private final ReadBudget budget;
 
     private HolidayFile(List<Event> all, String name, Window window, ReadBudget budget) {
         this.budget = budget;
         this.window = window;
+        this.place = new ClosureTitles(window.branch());
         this.events = valid(all);
         this.source = HolidayGuess.Source.of(name, events);
         all.forEach(event -> value(event.entry().getRecurrenceId())
@@ -223,7 +225,7 @@ public final class HolidayFile {
                 .map(text -> CellText.read(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
         HolidayGuess guess =
-                HolidayGuess.of(event, title, whole.count(), source).at(window.branch(), title);
+                HolidayGuess.of(event, title, whole.count(), source).at(place, title, source);
         return begins(event, whole.first()).stream().flatMap(begin -> {
             LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
             LocalDate until = begin.plusDays(whole.count());

@@ -3,7 +3,6 @@ package dlsms.integration.sheet;
 import biweekly.component.VEvent;
 import biweekly.property.RawProperty;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The likely type of a holiday calendar entry. Such calendars also list many days on which libraries stay open. */
 public enum HolidayGuess {
-    /** A public holiday, or an event whose title says that something is closed. */
+    /** A public holiday, or an event whose title says that the place is closed. */
     HOLIDAY,
     /** A holiday only in some regions of the country. */
     REGIONAL,
@@ -43,13 +42,22 @@ public enum HolidayGuess {
         MARKS_HOLIDAYS,
         /** Its name says that it lists holidays. */
         LISTS_HOLIDAYS,
+        /** Its name says that it lists closures, so a title may be just the place that is closed. */
+        LISTS_CLOSURES,
         UNKNOWN;
 
         static Source of(String name, List<VEvent> events) {
             if (events.stream().anyMatch(event -> mark(event).isPresent())) {
                 return MARKS_HOLIDAYS;
             }
+            if (has(HolidayWords.CLOSURE_CALENDAR, cut(name))) {
+                return LISTS_CLOSURES;
+            }
             return has(HolidayWords.HOLIDAY_CALENDAR, cut(name)) ? LISTS_HOLIDAYS : UNKNOWN;
+        }
+
+        private boolean listsClosedDays() {
+            return this == LISTS_HOLIDAYS || this == LISTS_CLOSURES;
         }
     }
 
@@ -100,7 +108,7 @@ public enum HolidayGuess {
             return days >= LONG_DAYS ? LONG : ofHours(title);
         }
         if (mark.equals("WORK-HOLIDAY") || has(HolidayWords.IS_CLOSED, title)) {
-            return has(HolidayWords.FACILITY_CLOSED, title) ? UNCLEAR : HOLIDAY;
+            return HOLIDAY;
         }
         if (source == Source.MARKS_HOLIDAYS
                 || has(HolidayWords.IS_NO_HOLIDAY, title, about, kinds)
@@ -109,33 +117,22 @@ public enum HolidayGuess {
         }
         if (has(HolidayWords.IS_REGIONAL, title, about, kinds)
                 || has(HolidayWords.LISTS_REGIONS, about)
-                || source == Source.LISTS_HOLIDAYS && hasSeveralPlaces(event)
+                || source.listsClosedDays() && hasSeveralPlaces(event)
                 || namesRegion(HolidayWords.REGION, about)) {
             return REGIONAL;
         }
         HolidayGuess guess = has(HolidayWords.IS_HOLIDAY, about)
                 ? HOLIDAY
-                : ofTitle(title, days, source == Source.LISTS_HOLIDAYS || has(HolidayWords.IS_HOLIDAY, kinds));
+                : ofTitle(title, days, source.listsClosedDays() || has(HolidayWords.IS_HOLIDAY, kinds));
         return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
     }
 
-    /**
-     * Returns the guess for one place, which the closure of another library doesn't close.
-     *
-     * @param branch the name of the place's branch, or empty for the whole library
-     */
-    HolidayGuess at(String branch, String wholeTitle) {
-        String title = HolidayWords.ADVICE.matcher(wholeTitle).replaceFirst("");
-        String own = branch.toLowerCase(Locale.ROOT);
-        List<String> named = HolidayWords.NAMED_LIBRARY
-                .matcher(title)
-                .results()
-                .map(name -> name.group().toLowerCase(Locale.ROOT))
-                .toList();
-        boolean isOwn = !own.isEmpty()
-                && (title.toLowerCase(Locale.ROOT).contains(own)
-                        || named.stream().anyMatch(own::contains));
-        return closes() && !named.isEmpty() && !isOwn ? UNCLEAR : this;
+    /** Returns the guess for one place. An event that says what is closed must clearly mean that place. */
+    HolidayGuess at(ClosureTitles place, String title, Source source) {
+        boolean canHaveSubject = source == Source.LISTS_CLOSURES
+                || has(HolidayWords.IS_CLOSED, title)
+                || has(HolidayWords.NAMES_LIBRARY, title);
+        return closes() && canHaveSubject && !place.appliesHere(title) ? UNCLEAR : this;
     }
 
     /** Reduces the title of a closure to the closure, so that the hours after it aren't taken for those of its day. */
@@ -155,7 +152,8 @@ public enum HolidayGuess {
     private static HolidayGuess ofHours(String title) {
         boolean statesHours = Stream.of(HolidayWords.OTHER_HOURS, HolidayWords.IS_CLOSED, HolidayWords.STATES_OPENING)
                 .anyMatch(words -> has(words, title));
-        return statesHours && !has(HolidayWords.FACILITY_CLOSED, title) ? OTHER_HOURS : UNCLEAR;
+        boolean isFacility = has(HolidayWords.FACILITY, title) && !has(HolidayWords.NAMES_LIBRARY, title);
+        return statesHours && !isFacility ? OTHER_HOURS : UNCLEAR;
     }
 
     /** @param isListed whether the event is in a calendar or category of holidays */

@@ -13,10 +13,11 @@ final class HolidayWords {
             words("[(（\\[【]\\s*班\\s*[)）\\]】]|补班|補班|^(?!.*(?:放假|休息)).*(?:上班|工作日)|make-?up (?:work|class)"
                     + "|\\bwork(?:ing)?[ -]?days?\\b|\\barbeitstag\\b");
     static final Pattern IS_CALLED_OFF = words("^(?:cancel?led|abgesagt|entfällt|已取消)\\b|^已取消");
-    static final Pattern IS_CLOSED =
-            words("\\b(?:closed|closure|shutdown|geschlossen|(?:weihnachts|betriebs)?schlie(?:ß|ss)(?:tage?|ung|zeit)"
-                    + "|betriebs(?:ferien|ruhe)|fermée?|fermeture|cerrad[oa]|cierre)\\b|闭馆|休馆|放假"
-                    + "|[(（\\[【]\\s*休\\s*[)）\\]】]");
+    static final String CLOSED = "closed|closure|shutdown|geschlossen|betriebs(?:ferien|ruhe)"
+            + "|(?:weihnachts|betriebs)?schlie(?:ß|ss)(?:tage?|ung|zeit)|fermée?|fermeture|cerrad[oa]|cierre";
+    static final Pattern IS_CLOSED = words("\\b(?:" + CLOSED + ")\\b|闭馆|休馆|放假|[(（\\[【]\\s*休\\s*[)）\\]】]");
+
+    static final Pattern NAMES_LIBRARY = words("librar|bibliot|馆");
 
     /** Matches titles that give other opening hours, or deny a closure. */
     static final Pattern OTHER_HOURS =
@@ -50,26 +51,10 @@ final class HolidayWords {
     static final Pattern HOURS_HEADING = words("^.*(?:hours|öffnungszeiten)\\s*+[:(–-]\\s*+"
             + "(?=(?:library |bibliothek )?(?:closed|geschlossen)(?: all day)?\\W*$)");
 
-    /** Matches titles that name something that can be closed while the library is open, and don't name the library. */
-    static final Pattern FACILITY_CLOSED =
-            words("^(?!.*(?:library closed|bibliothek geschlossen|闭馆)).*\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor"
-                    + "|desk|lift|elevator|entrance|offices?|road|parking|schools?|registration|applications?|\\w*raum"
-                    + "|\\w*saal|etage|aufzug|eingang|theke|schulen?|stacks)\\b");
-
-    /** Matches the name of one library among several, such as "Law Library", but not "the library". */
-    static final Pattern NAMED_LIBRARY = words("\\b(?!(?:the|all|our|and|whole|entire|university|college|campus|closed"
-            + "|both|of|for|year(?:['’]s)?|(?:holi|mon|tues|wednes|thurs|fri|satur|sun)?days?"
-            + "|eve|break|christmas|easter|thanksgiving) )"
-            + "\\p{L}[\\p{L}'’]*+ librar(?:y|ies)\\b|\\blibrary of \\w+"
-            + "|\\b(?!universitäts|hochschul)\\w+bibliothek\\b(?: (?!geschlossen)(?-i:\\p{Lu})\\w+)?"
-            + "|\\bbibliothek (?-i:\\p{Lu})\\w+"
-            + "(?<!tag|mittwoch|heute|ostern|pfingsten|himmelfahrt|weihnachten|heiligabend|silvester|neujahr)"
-            + "(?= geschlossen)"
-            + "|\\bbibliot(?:hèque|eca) de (?!l.universit|la universi)\\w+"
-            + "|\\p{IsHan}{2}分馆|[\\p{IsHan}&&[^大]]学图书馆");
-
-    /** Matches the advice where to go instead, which names a library that is open. */
-    static final Pattern ADVICE = words("\\b(?:please|use|visit|bitte)\\b.*");
+    /** Matches things whose opening hours are not the library's. */
+    static final Pattern FACILITY = words("\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor|desk|lift|elevator|entrance"
+            + "|offices?|road|parking|schools?|registration|applications?|\\w*raum|\\w*saal|etage|aufzug|eingang|theke"
+            + "|schulen?|stacks)\\b");
 
     static final Pattern IS_REGIONAL =
             words("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) holiday|\\b(?:only|nur) in\\b|\\bonly\\W*$"
@@ -108,14 +93,16 @@ final class HolidayWords {
             words("^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holidays?|feiertage?)\\b"
                     + "|法定节假日|公共假[日期]");
 
-    /** Matches the names of calendars that list only public holidays or closures. */
+    /** Matches the names of calendars that list only public holidays. */
     static final Pattern HOLIDAY_CALENDAR =
-            words("^(?!.*(?:school|schul|ferien|observance|academic|event|term)).*(?:holiday|feiertag|closure|schließ"
+            words("^(?!.*(?:school|schul|ferien|observance|academic|event|term)).*(?:holiday|feiertag"
                     + "|fériés|festivos|feriados|festività|feestdagen|święta|helgdagar|节假日|假期|祝日|공휴일)");
 
-    /** Matches the titles of common public holidays. */
-    static final Pattern HOLIDAYS = words(
-            "(?:\\b(?:^holiday|(?:bank|public|national|federal) holiday|good friday|(?:easter|whit) (?:sun|mon)day"
+    static final Pattern CLOSURE_CALENDAR = words("closure|schließ");
+
+    /** The names of common public holidays. */
+    static final String HOLIDAY_NAMES =
+            "^holiday|(?:bank|public|national|federal) holiday|good friday|(?:easter|whit) (?:sun|mon)day"
                     + "|(?:new year(?:['’]?s)?|christmas|easter|thanksgiving|ascension|juneteenth)(?: day)?|pentecost"
                     + "|(?:may|labou?r|boxing|independence|national|republic|constitution|liberation|unity|memorial"
                     + "|columbus|victoria|canada|australia|anzac|waitangi|bastille|marine|king,?(?: jr\\.?)?|mlk"
@@ -124,8 +111,12 @@ final class HolidayWords {
                     + "|neujahr(?:stag)?|karfreitag|(?:oster|pfingst)(?:sonn|mon)tag|ostern|pfingsten"
                     + "|(?<!mariä )himmelfahrt|tag der (?:arbeit|deutschen einheit)|(?:1\\.|erster) mai"
                     + "|weihnacht(?:en|stag)|\\w*feiertag|stephanstag|jour de l.an|pâques|pentecôte"
-                    + "|assomption|toussaint|noël|fête (?:du travail|nationale)|año nuevo|viernes santo|navidad)"
-                    + "|元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?)(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
+                    + "|assomption|toussaint|noël|fête (?:du travail|nationale)|año nuevo|viernes santo|navidad";
+
+    static final String CHINESE_HOLIDAY_NAMES = "元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?";
+
+    /** Matches the titles of common public holidays. */
+    static final Pattern HOLIDAYS = words("(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
     /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
     static final Pattern IS_OBSERVANCE =
@@ -152,7 +143,7 @@ final class HolidayWords {
 
     private HolidayWords() {}
 
-    private static Pattern words(String expression) {
+    static Pattern words(String expression) {
         return Pattern.compile(expression, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
     }
 }

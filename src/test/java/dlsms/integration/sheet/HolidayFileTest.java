@@ -226,35 +226,6 @@ class HolidayFileTest {
                 .containsOnly(guess);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "Law Library closed, '', false",
-        "Law Library closed, Main Library, false",
-        "Law Library closed, Law Library, true",
-        "Closed: law library, Smith Law Library, true",
-        "Teilbibliothek Recht geschlossen, Teilbibliothek Medizin, false",
-        "Bibliothek Recht geschlossen, Recht, true",
-        "Bibliothèque de droit fermée, '', false",
-        "法学分馆闭馆, '', false",
-        "春节图书馆闭馆, '', true",
-        "Law Library closed - please use Main Library, Main Library, false",
-        "Bibliothek Silvester geschlossen, '', true",
-        "Both libraries closed, '', true",
-        "New Year Library Closed, '', true",
-        "Biblioteca de la Universidad cerrada, '', true",
-        "The library is closed, Law Library, true",
-        "All libraries closed, Law Library, true",
-        "Christmas Day Library Closed, '', true",
-        "Universitätsbibliothek geschlossen, '', true"
-    })
-    void closureOfANamedLibraryClosesOnlyThatBranch(String title, String branch, boolean closes) {
-        byte[] file = calendar(event("DTSTART;VALUE=DATE:20270110", "SUMMARY:" + title))
-                .getBytes(StandardCharsets.UTF_8);
-        var window = new HolidayFile.Window(WINDOW.first(), WINDOW.last(), BERLIN, branch);
-        var found = (HolidayFile.Found) HolidayFile.read(file, window);
-        assertThat(found.days().getFirst().guess().closes()).isEqualTo(closes);
-    }
-
     @Test
     void unknownTitlesAreHolidaysOnlyInACalendarOfHolidays() {
         String event = event("DTSTART;VALUE=DATE:20270503", "SUMMARY:Święto Konstytucji");

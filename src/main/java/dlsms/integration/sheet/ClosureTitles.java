@@ -1,0 +1,65 @@
+package dlsms.integration.sheet;
+
+import static dlsms.integration.sheet.HolidayWords.words;
+
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether a closure applies to a place. It does if every word of its title is known: any other word may name
+ * another subject, an exception or a condition.
+ */
+final class ClosureTitles {
+
+    private static final String LIBRARY = "(?:university )?librar(?:y|ies)(?: buildings?)?|all (?:branches|locations)"
+            + "|(?:universitäts|hochschul)?bibliothek(?:en)?|ub|alle standorte"
+            + "|bibliothèques?(?: universitaire| de l.université)?|bibliotecas?(?: de la universidad)?";
+
+    /** Includes the holidays that are not {@link HolidayWords#HOLIDAY_NAMES}, because many libraries stay open. */
+    private static final String REASONS = "(?:due to|because of|wegen|aufgrund)(?: (?:an?|the|de[rs]|eine[rs]|von))? \\w+"
+            + "|(?:christmas|new year['’]?s) eve|(?:spring|summer|autumn|fall|winter)|break|recess|holidays?|no classes"
+            + "|staff (?:training|development|meeting)|maintenance|renovations?|refurbishment|inventory|stocktaking"
+            + "|cleaning|strike|snow|martin luther|observance|observed|heiligabend|silvester|rosenmontag|fronleichnam"
+            + "|allerheiligen|reformationstag|heilige drei könige|christi|feiertage|brückentag|jahreswechsel|inventur"
+            + "|umbau|wartung|betriebsausflug|personalversammlung|fortbildung|travaux|inventaire|obras|festivo";
+
+    private static final String MONTH = "(?:jan(?:uary?)?|feb(?:ruary?)?|mar(?:ch)?|märz|apr(?:il)?|ma[iy]|ju(?:n[ei]?"
+            + "|l[iy]?)|aug(?:ust)?|sept?(?:ember)?|o[ck]t(?:ober)?|nov(?:ember)?|de[cz](?:ember)?)";
+    private static final String DAYS = "\\d\\d?(?:st|nd|rd|th|\\.)?(?: ?[-–] ?\\d\\d?(?:st|nd|rd|th|\\.)?)?";
+
+    /** A number by itself is not a date, because it may name a building. */
+    private static final String TIMES = DAYS + " ?" + MONTH + "|" + MONTH + "\\.? " + DAYS
+            + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d+(?:[-./:]+\\d+)+|20\\d\\d|[12]\\."
+            + "|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?"
+            + "|(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch";
+
+    private static final String FILLERS = "please note|(?:regular|normal) hours resume|(?:holiday|opening) hours|hours"
+            + "|re-?open(?:s|ing)?|opens? again|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in|of|at"
+            + "|from|to|until|through|and|day|today|annual|bitte beachten|achtung|hinweis|öffnungszeiten|wieder"
+            + "|geöffnet(?<=wieder geöffnet)|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am|ab|vom|von|bis|zum|über"
+            + "|zwischen|und|heute|ganztägig|gesetzlicher|la|pour|exceptionnelle|por";
+
+    private static final Pattern KNOWN = words("(?<!\\w)(?:"
+            + String.join("|", HolidayWords.HOLIDAY_NAMES, REASONS, LIBRARY, TIMES, HolidayWords.CLOSED, FILLERS)
+            + ")(?!\\w)|" + HolidayWords.CHINESE_HOLIDAY_NAMES
+            + "|图书馆|全馆|[闭休]馆|放假|假期|期间|通知|调休|上班|休|[第共]?\\d+[年月日天]");
+
+    private static final Pattern UNKNOWN = words("[\\w?]");
+
+    private final Pattern branch;
+
+    /** @param branch the name of the place's branch, or empty for the whole library */
+    ClosureTitles(String branch) {
+        // Chinese has no spaces between words.
+        String letter = "[\\w&&\\P{IsHan}]";
+        this.branch = words(
+                branch.isEmpty()
+                        ? "(?!)"
+                        : "(?<!" + letter + ")(?:(?:teil|zweig|fach|bereichs)bibliothek )?" + Pattern.quote(branch)
+                                + "(?: branch)?(?!" + letter + ")");
+    }
+
+    boolean appliesHere(String title) {
+        String rest = KNOWN.matcher(branch.matcher(title).replaceAll(" ")).replaceAll(" ");
+        return !UNKNOWN.matcher(rest).find();
+    }
+}

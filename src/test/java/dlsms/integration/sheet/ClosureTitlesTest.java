@@ -1,0 +1,148 @@
+package dlsms.integration.sheet;
+
+import static dlsms.integration.sheet.HolidayFileTest.WINDOW;
+import static dlsms.integration.sheet.HolidayFileTest.calendar;
+import static dlsms.integration.sheet.HolidayFileTest.event;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests for which places a title is preselected. An empty branch stands for the whole library. */
+class ClosureTitlesTest {
+
+    private static boolean closes(String calendarName, String title, String branch) {
+        String file = calendar(
+                "X-WR-CALNAME:" + calendarName + "\r\n",
+                event("DTSTART;VALUE=DATE:20270110", "SUMMARY:" + title.replace(",", "\\,")));
+        var window = new HolidayFile.Window(WINDOW.first(), WINDOW.last(), WINDOW.zone(), branch);
+        var found = (HolidayFile.Found) HolidayFile.read(file.getBytes(StandardCharsets.UTF_8), window);
+        return found.days().getFirst().guess().closes();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Closed",
+                "LIBRARY CLOSED!",
+                "The library is closed",
+                "The Library will be closed all day",
+                "All libraries closed",
+                "Both libraries closed",
+                "All branches closed",
+                "University Library closed",
+                "Please note: library closed",
+                "Closed for maintenance",
+                "Library closed for staff training",
+                "Library closed due to flooding",
+                "Christmas Day Library Closed",
+                "New Year Library Closed",
+                "Closed - Christmas Eve",
+                "Library closed (Thanksgiving)",
+                "Libraries closed in observance of Martin Luther King Jr. Day",
+                "Summer bank holiday: library closed",
+                "Winter break closure",
+                "Library closed Dec 24-26",
+                "Library closed on Monday, 3rd May 2027",
+                "Closed, reopens 4 January at 9am",
+                "Geschlossen",
+                "Die Bibliothek bleibt heute geschlossen",
+                "Bitte beachten: Bibliothek geschlossen",
+                "Universitätsbibliothek geschlossen",
+                "Alle Standorte geschlossen",
+                "Bibliothek Silvester geschlossen",
+                "Fronleichnam: Bibliothek geschlossen",
+                "Tag der Deutschen Einheit – geschlossen",
+                "2. Weihnachtsfeiertag (geschlossen)",
+                "Wegen Wasserschaden geschlossen",
+                "Schließtag (Betriebsausflug)",
+                "Weihnachtsschließung vom 24.12. bis 1.1.2027",
+                "Bibliothek am 3. Oktober ganztägig geschlossen",
+                "Bibliothèque fermée pour travaux",
+                "Biblioteca de la Universidad cerrada",
+                "春节图书馆闭馆",
+                "国庆节（休）"
+            })
+    void closureOfTheLibraryOrWithoutASubjectClosesEveryPlace(String title) {
+        assertThat(closes("Events", title, "")).isTrue();
+        assertThat(closes("Events", title, "Law Library")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Law Library closed | Law Library",
+                "Closed: law library | Law Library",
+                "Law Library closed | Law",
+                "Please note: Law Library closed | Law Library",
+                "Main Library closed for maintenance | Main",
+                "Oak Hall closed | Oak Hall",
+                "Music Reading Room closed (Easter Monday) | Music Reading Room",
+                "St. Mary's (East) closed | St. Mary's (East)",
+                "Library 2 closed | Library 2",
+                "North branch closed | North",
+                "Law Library: Christmas Day | Law Library",
+                "Bitte beachten: Teilbibliothek Recht geschlossen | Teilbibliothek Recht",
+                "Teilbibliothek Recht geschlossen | Recht",
+                "Bibliothek Recht geschlossen | Recht",
+                "ZENTRALBIBLIOTHEK SÜD wegen Umbau geschlossen | Zentralbibliothek Süd",
+                "Bibliothèque de droit fermée | Bibliothèque de droit",
+                "法学分馆闭馆 | 法学分馆"
+            })
+    void closureOfABranchClosesOnlyThatBranch(String title, String branch) {
+        assertThat(closes("Holidays", title, branch)).isTrue();
+        assertThat(closes("Holidays", title, "")).isFalse();
+        assertThat(closes("Holidays", title, "Medicine")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Royal visit: Law Library closed | Main Library",
+                "Library closed - please use Law Library | Law Library",
+                "Law Library closed - please use Main Library | Main Library",
+                "All libraries closed except Law Library | Law Library",
+                "Library closed, Law Library open | Law Library",
+                "Law Library closed for maintenance | Main",
+                "Law Library closed | Smith Law Library",
+                "Smith Law Library closed | Law Library",
+                "Law School closed | Law",
+                "Library 12 closed | Library 1",
+                "Main entrance closed | Main",
+                "Library café closed | Main",
+                "Library catalogue shutdown | Main",
+                "Library closed to visitors | Main",
+                "Library closed next Monday | Main",
+                "Library closure postponed | Main",
+                "Library closed? | Main",
+                "Public Library closed | Main",
+                "Staff library closed | Main",
+                "University closed | Main",
+                "Sports centre closed on Christmas Day | Main",
+                "Road closure | Main",
+                "Bibliothek geschlossen, bitte Teilbibliothek Recht nutzen | Recht",
+                "Alle Bibliotheken außer Recht geschlossen | Recht",
+                "Teilbibliothek Rechtsgeschichte geschlossen | Recht",
+                "Teilbibliothek geschlossen | Recht",
+                "Stadtbibliothek geschlossen | Recht",
+                "Wegen Umbau Lesesaal geschlossen | Recht",
+                "Ausleihe geschlossen | Recht",
+                "Bibliothek für Externe geschlossen | Recht",
+                "Schließung der Tiefgarage | Recht",
+                "Weihnachtsmarkt geschlossen | Recht"
+            })
+    void titleThatSaysAnythingElseClosesNothing(String title, String branch) {
+        assertThat(closes("Holidays", title, branch)).isFalse();
+        assertThat(closes("Holidays", title, "")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Christmas Eve, true", "Inventur, true", "Law Library, true", "Oak Hall, false"})
+    void everyTitleInACalendarOfClosuresIsReadAsAClosure(String title, boolean closes) {
+        assertThat(closes("Library closures", title, "Law Library")).isEqualTo(closes);
+    }
+}
