@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -184,10 +185,9 @@ public final class WebhookSender implements Sender, AutoCloseable {
         json.addProperty("id", user.number());
         json.addProperty("student_id", user.studentId());
         json.addProperty("name", user.name());
-        json.addProperty("email", user.standing().profile().get(ProfileField.EMAIL));
-        json.addProperty(
-                "language",
-                ProfileField.LANGUAGE.clean(user.standing().profile().messageLanguage()));
+        for (ProfileField field : List.of(ProfileField.EMAIL, ProfileField.LANGUAGE)) {
+            json.addProperty(field.field(), user.standing().profile().get(field));
+        }
         return json;
     }
 

@@ -91,8 +91,8 @@ class WebhookSenderTest {
                 "",
                 Optional.empty(),
                 Optional.empty());
-        var reader =
-                new User(new UserId(4), "S4", "Ann \"O\"", "hash", Role.STUDENT, Library.MORNING, AccountStanding.NEW);
+        AccountStanding standing = AccountStanding.NEW.with(AccountStanding.NEW.profile().withPageLanguage("de"));
+        var reader = new User(new UserId(4), "S4", "Ann \"O\"", "hash", Role.STUDENT, Library.MORNING, standing);
         var letter = new Letter(
                 "12-3-webhook-sms",
                 notice,
@@ -123,6 +123,12 @@ class WebhookSenderTest {
         assertThat(time).isEqualTo(Long.toString(Library.MORNING.getEpochSecond()));
         assertThat(request.getKey().get("Webhook-signature").getFirst())
                 .isEqualTo("v1," + WebhookSender.signature(SECRET, id + "." + time + "." + request.getValue()));
+    }
+
+    @Test
+    void languageIsEmptyUnlessOneWasSetForTheAccount() {
+        send();
+        assertThat(received.getFirst().getValue()).contains("\"language\":\"\"");
     }
 
     /** Uses the test vector from the reference libraries of standardwebhooks.com. */
