@@ -58,7 +58,15 @@ public final class Inputs {
 
     /** Validates a key of a field that maps language tags to texts. */
     public static Optional<Failure> languageKey(String field, String key) {
-        return unless(LanguageTags.standard(key).isPresent(), field, "each key of " + field + " " + LanguageTags.RULE);
+        return language(field, "each key of " + field, key);
+    }
+
+    public static Optional<Failure> language(String field, String tag) {
+        return language(field, field, tag);
+    }
+
+    private static Optional<Failure> language(String field, String subject, String tag) {
+        return unless(LanguageTags.standard(tag).isPresent(), field, subject + " " + LanguageTags.RULE);
     }
 
     /** Validates the branch, area and group to which a setting applies. */

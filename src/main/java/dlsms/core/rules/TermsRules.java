@@ -26,11 +26,17 @@ final class TermsRules {
 
     static Decision set(RuleContext context, PrivacyCommand.SetTerms command) {
         TermsOfUse before = context.state().terms();
-        var corrected = new TermsOfUse(before.version(), command.text(), command.url(), command.translations());
-        boolean isNewVersion = corrected.isRequired() && !(command.correction() && before.isRequired());
-        TermsOfUse after = isNewVersion
-                ? new TermsOfUse(before.version() + 1, command.text(), command.url(), command.translations())
-                : corrected;
+        boolean isRequired = !command.text().isEmpty() || !command.url().isEmpty();
+        boolean isNewVersion = isRequired && !(command.correction() && before.isRequired());
+        // Clients of 0.4 send no translations. Nobody may accept a new text by reading a translation of the old one.
+        boolean keepsTranslations = command.translations().isEmpty()
+                && !command.text().isEmpty()
+                && (!isNewVersion || command.text().equals(before.text()));
+        var after = new TermsOfUse(
+                isNewVersion ? before.version() + 1 : before.version(),
+                command.text(),
+                command.url(),
+                keepsTranslations ? before.storedTranslations() : TermsOfUse.stored(command.translations()));
         return PlaceRules.change(context, Cause.TERMS_SET, after.change(), Scope.ALL);
     }
 

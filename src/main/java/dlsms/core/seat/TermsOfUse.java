@@ -1,7 +1,6 @@
 package dlsms.core.seat;
 
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,21 +11,17 @@ import java.util.stream.Collectors;
  * The terms that users must accept. They are stored with the library's details.
  *
  * @param version the latest version. It outlasts the removal of the terms, so that a number is never reused
- * @param translations the text in other languages, by language tag; needs level 4
+ * @param storedTranslations the {@link #translations} as they are stored, because most readers don't need them
  */
-public record TermsOfUse(int version, String text, String url, SortedMap<String, String> translations) {
+public record TermsOfUse(int version, String text, String url, String storedTranslations) {
 
     public static final TermsOfUse NONE = new TermsOfUse(0, "", "");
 
     /** Separates the stored tags and translations, which can't contain this control character. */
     private static final String SEPARATOR = "\u001f";
 
-    public TermsOfUse {
-        translations = Collections.unmodifiableSortedMap(new TreeMap<>(translations));
-    }
-
     public TermsOfUse(int version, String text, String url) {
-        this(version, text, url, Collections.emptySortedMap());
+        this(version, text, url, "");
     }
 
     /**
@@ -47,17 +42,29 @@ public record TermsOfUse(int version, String text, String url, SortedMap<String,
 
     public static TermsOfUse of(PlaceDetails library) {
         Map<LibraryDetail, String> details = library.library();
-        String[] parts =
-                details.getOrDefault(LibraryDetail.TERMS_TRANSLATIONS, "").split(SEPARATOR, -1);
-        var translations = new TreeMap<String, String>();
-        for (int at = 1; at < parts.length; at += 2) {
-            translations.put(parts[at - 1], parts[at]);
-        }
         return new TermsOfUse(
                 Integer.parseInt(details.getOrDefault(LibraryDetail.TERMS_VERSION, "0")),
                 details.getOrDefault(LibraryDetail.TERMS_TEXT, ""),
                 details.getOrDefault(LibraryDetail.TERMS_URL, ""),
-                translations);
+                details.getOrDefault(LibraryDetail.TERMS_TRANSLATIONS, ""));
+    }
+
+    /** Returns the stored form of translations, without the empty ones. */
+    public static String stored(SortedMap<String, String> translations) {
+        return translations.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> each.getKey() + SEPARATOR + each.getValue())
+                .collect(Collectors.joining(SEPARATOR));
+    }
+
+    /** Returns the text in other languages, by language tag. There are none below level 4. */
+    public SortedMap<String, String> translations() {
+        String[] parts = storedTranslations.split(SEPARATOR, -1);
+        var translations = new TreeMap<String, String>();
+        for (int at = 1; at < parts.length; at += 2) {
+            translations.put(parts[at - 1], parts[at]);
+        }
+        return translations;
     }
 
     public boolean isRequired() {
@@ -78,11 +85,7 @@ public record TermsOfUse(int version, String text, String url, SortedMap<String,
         details.put(LibraryDetail.TERMS_VERSION, version == 0 ? "" : Integer.toString(version));
         details.put(LibraryDetail.TERMS_TEXT, text);
         details.put(LibraryDetail.TERMS_URL, url);
-        details.put(
-                LibraryDetail.TERMS_TRANSLATIONS,
-                translations.entrySet().stream()
-                        .map(each -> each.getKey() + SEPARATOR + each.getValue())
-                        .collect(Collectors.joining(SEPARATOR)));
+        details.put(LibraryDetail.TERMS_TRANSLATIONS, storedTranslations);
         return new PlaceDetails.Change(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
     }

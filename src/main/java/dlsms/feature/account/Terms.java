@@ -6,7 +6,6 @@ import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -31,12 +30,11 @@ public final class Terms {
         return gateway.read(call, SeatState::terms);
     }
 
-    /** @param translations the text by language tag; empty ones are ignored */
+    /** @param translations the text by language tag, as in {@link PrivacyCommand.SetTerms} */
     CompletableFuture<Result<TermsOfUse>> set(
             Call call, String text, String url, boolean correction, Map<String, String> translations) {
         var translated = new TreeMap<String, String>();
         translations.forEach((tag, each) -> translated.put(tag, clean(each)));
-        translated.values().removeIf(String::isEmpty);
         var command = new PrivacyCommand.SetTerms(clean(text), url.strip(), correction, translated);
         return Inputs.check(
                         validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
@@ -51,16 +49,13 @@ public final class Terms {
     }
 
     private Optional<Failure> validateTranslations(PrivacyCommand.SetTerms command) {
-        if (command.text().isEmpty() && !command.translations().isEmpty()) {
+        String stored = TermsOfUse.stored(command.translations());
+        if (command.text().isEmpty() && !stored.isEmpty()) {
             return Optional.of(Inputs.bad("text", "text is needed for readers whose language has no translation"));
         }
-        String stored = new TermsOfUse(0, "", "", command.translations())
-                .change()
-                .library()
-                .getOrDefault(LibraryDetail.TERMS_TRANSLATIONS, "");
         return command.translations().entrySet().stream()
-                .flatMap(each -> validateTag("translations", each.getKey())
-                        .or(() -> validateShown(each.getKey()))
+                .flatMap(each -> Inputs.languageKey("translations", each.getKey())
+                        .or(() -> each.getValue().isEmpty() ? Optional.empty() : validateShown(each.getKey()))
                         .or(() -> validate(LibraryDetail.TERMS_TEXT, "translations." + each.getKey(), each.getValue()))
                         .stream())
                 .findFirst()
@@ -77,12 +72,6 @@ public final class Terms {
                         "the pages have no language " + tag + ": use one of " + String.join(", ", available)));
     }
 
-    private static Optional<Failure> validateTag(String field, String tag) {
-        return LanguageTags.standard(tag).equals(Optional.of(tag))
-                ? Optional.empty()
-                : Optional.of(Inputs.bad(field, "the language of a translation " + LanguageTags.RULE));
-    }
-
     private static Optional<Failure> validate(LibraryDetail detail, String field, String value) {
         return detail.problem(value)
                 .map(problem ->
@@ -90,7 +79,7 @@ public final class Terms {
     }
 
     CompletableFuture<Result<User>> accept(Call call, int version, String language) {
-        return Inputs.check(language.isEmpty() ? Optional.empty() : validateTag("language", language))
+        return Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.language("language", language))
                 .then(valid -> gateway.change(call, new PrivacyCommand.AcceptTerms(version, language), User.class));
     }
 }

@@ -60,6 +60,26 @@ class TermsOverHttpTest extends OnOneNode {
     }
 
     @Test
+    void requestWithoutTranslationsKeepsThemUnlessTheyAreOutdated() {
+        JsonCalls staff = JsonCalls.staff(node);
+        String translated = "{'text':'Be quiet.','translations':{'de':'Ruhe.'}}";
+        staff.ok(SET, translated);
+        for (String keeping : List.of(
+                "{'text':'Be quiet.','url':'https://library.example/terms'}",
+                "{'text':'Be quiet!','correction':true}")) {
+            assertThat(staff.ok(SET, keeping).toString()).contains("Ruhe.");
+        }
+        for (String removing : List.of(
+                "{'text':'No food.'}",
+                "{'text':'Be quiet.','correction':true,'translations':{'de':''}}",
+                "{'url':'https://library.example/terms','correction':true}",
+                "{}")) {
+            staff.ok(SET, translated);
+            assertThat(staff.ok(SET, removing).toString()).doesNotContain("Ruhe.");
+        }
+    }
+
+    @Test
     void badTranslationsAreRefused() {
         String tooMany = Stream.of("de", "fr", "es", "en", "zh")
                 .map(tag -> "'" + tag + "':'" + "x".repeat(20_000) + "'")
@@ -67,6 +87,7 @@ class TermsOverHttpTest extends OnOneNode {
 
         for (String bad : List.of(
                 "'German':'x'",
+                "'DE':'x'",
                 "'de-DE':'x'",
                 "'pl':'x'",
                 "'de':'a\\u001fb'",

@@ -142,6 +142,11 @@ class TermsPageTest {
 
         browser.press("dialog .main");
         browser.await(".terms-editor", "Version 2");
+
+        browser.fill("[name=de]", " ");
+        browser.press(".terms-editor .main");
+        browser.await(".terms-editor", "Version 3");
+        assertThat(staff.get("/v1/terms").toString()).doesNotContain("Ruhe");
     }
 
     @Test

@@ -46,7 +46,8 @@ public sealed interface PrivacyCommand extends SeatCommand.OfFeature {
      * Replaces the terms of use, or removes them if both the text and the URL are empty.
      *
      * @param correction whether existing terms keep their version, so that nobody has to accept them again
-     * @param translations the text in other languages, by language tag; needs level 4
+     * @param translations the text in other languages, by language tag; needs level 4. If there are none, not even
+     *     an empty one, the earlier ones stay, unless this is a new version with another text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
             implements PrivacyCommand, SeatCommand.ForStaff {

@@ -90,7 +90,9 @@ async function saveDraft(correction) {
   if (translated.length && !text.trim()) {
     throw new Problem(400, { detail: say('staff.terms-text-missing') });
   }
-  return save({ text, url, translations: translated.length ? Object.fromEntries(translated) : undefined, correction });
+  // Without this field, the saved translations would stay.
+  const hasAny = translated.length || Object.keys(all).some((tag) => state.saved?.[tag]);
+  return save({ text, url, translations: hasAny ? all : undefined, correction });
 }
 
 /** Publishes the draft. Asks first if the terms have changed but a translation hasn't, because it may be outdated. */
