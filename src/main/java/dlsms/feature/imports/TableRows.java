@@ -162,8 +162,9 @@ final class TableRows {
         return cell;
     }
 
+    /** Returns the problem if a cell holds the result of a failed formula, or a letter that could not be decoded. */
     private static Optional<String> damage(Column column, String cell) {
-        // Digits checks IDs and cards, because it accepts those that exist.
+        // An existing ID or card may look like an error value, so Digits checks these two columns.
         if (ErrorValues.isError(cell) && column != PeopleColumns.ID && column != PeopleColumns.CARD) {
             return Optional.of(ErrorValues.PROBLEM);
         }

@@ -46,6 +46,7 @@ public sealed interface SheetFile {
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
      * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link WideRows}
+     * @param rowCharsMax the length of the longest row in the file, with a separator after each cell
      */
     record Table(
             String format,
@@ -53,17 +54,9 @@ public sealed interface SheetFile {
             SequencedMap<String, String> titles,
             Optional<ProductMapping> product,
             List<Line> lines,
-            Set<Integer> shiftedRows)
+            Set<Integer> shiftedRows,
+            int rowCharsMax)
             implements SheetFile {
-
-        public Table(
-                String format,
-                List<String> columns,
-                SequencedMap<String, String> titles,
-                Optional<ProductMapping> product,
-                List<Line> lines) {
-            this(format, columns, titles, product, lines, Set.of());
-        }
 
         /** Returns the titles of the columns that are not used. */
         public List<String> ignored() {
@@ -74,12 +67,12 @@ public sealed interface SheetFile {
 
         /** Returns the table with a remark added to the description of its format. */
         public Table remarked(String remark) {
-            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
+            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows, rowCharsMax);
         }
 
         /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
         public Table orProduct(ProductMapping fallback) {
-            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
+            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows, rowCharsMax);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -90,7 +83,7 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(lines.size(), index -> change.apply(lines.get(index))),
-                    shiftedRows);
+                    shiftedRows, rowCharsMax);
         }
 
         /** Returns the table with a column under another name, or ignored if that name is empty. */
@@ -127,7 +120,7 @@ public sealed interface SheetFile {
                         others.remove(first);
                         return new Line(line.row(), cells, others);
                     }),
-                    shiftedRows);
+                    shiftedRows, rowCharsMax);
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
@@ -144,7 +137,7 @@ public sealed interface SheetFile {
                         edit.accept(cells);
                         return new Line(line.row(), cells, line.others());
                     }),
-                    shiftedRows);
+                    shiftedRows, rowCharsMax);
         }
 
         /**
@@ -181,7 +174,7 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(kept.length, index -> lines.get(kept[index])),
-                    shiftedRows);
+                    shiftedRows, rowCharsMax);
         }
     }
 

@@ -254,6 +254,7 @@ public final class SheetReader {
         List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
         var dates = new HalfConvertedDates();
         List<Integer> hidden = new ArrayList<>();
+        var rowCharsMax = new AtomicInteger(header.titleCells().chars());
         var wide = new WideRows(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
@@ -262,6 +263,7 @@ public final class SheetReader {
                 hidden.add(row.number());
             }
             wide.add(row);
+            rowCharsMax.accumulateAndGet(row.chars(), Math::max);
             return true;
         });
         if (failure.isPresent()) {
@@ -279,7 +281,8 @@ public final class SheetReader {
                         top.names(),
                         top.product(),
                         lines.lines(),
-                        wide.shifted()));
+                        wide.shifted(),
+                        rowCharsMax.get()));
     }
 
     private static String aboutRows(String remark, List<Integer> rows) {

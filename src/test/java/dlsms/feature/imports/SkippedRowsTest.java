@@ -133,6 +133,19 @@ class SkippedRowsTest {
     }
 
     @Test
+    void nothingIsImportedIfTheFileOfSkippedRowsWouldBeTooLarge() {
+        String valid = "label,start,end,remark\nR1," + day(-3) + " 09:00,10:00,\n";
+        String invalid = "R9," + day(-3) + " 09:00,10:00," + "x".repeat(10_000) + "\n";
+        assertThat(take("reservations", valid + invalid.repeat(1_200), SKIP).toString())
+                .contains("skippedCharsMax");
+        assertThat(tables.rows("reservations")).isEmpty();
+
+        String oneLongRow = valid + invalid + invalid.replace("x", "").repeat(1_199);
+        assertThat(file(take("reservations", oneLongRow, SKIP)).lines()).hasSize(1_201);
+        assertThat(tables.rows("reservations")).hasSize(1);
+    }
+
+    @Test
     void skippedRowsCauseNoRemoval() {
         String first = booking("S2021001", "R1", 2, ",1");
         String last = booking("S2021001", "R1", 4, ",3");
