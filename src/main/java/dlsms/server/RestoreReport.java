@@ -2,6 +2,7 @@ package dlsms.server;
 
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.storage.Restore;
+import dlsms.integration.language.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,9 +49,7 @@ final class RestoreReport {
 
     private static void list(List<String> lines, String title, List<String> names) {
         if (!names.isEmpty()) {
-            int shown = Math.min(names.size(), NAMES_MAX);
-            lines.add(title + ": " + String.join(", ", names.subList(0, shown))
-                    + (shown < names.size() ? " and " + (names.size() - shown) + " more" : ""));
+            lines.add(title + ": " + ShortList.of(names, NAMES_MAX));
         }
     }
 }

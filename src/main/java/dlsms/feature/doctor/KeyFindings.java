@@ -2,6 +2,7 @@ package dlsms.feature.doctor;
 
 import dlsms.core.seat.IssuedKey;
 import dlsms.core.seat.User;
+import dlsms.integration.language.ShortList;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -62,9 +63,7 @@ final class KeyFindings {
     }
 
     private static String advice(List<String> accounts) {
-        int more = accounts.size() - NAMES_MAX;
-        return String.join(", ", accounts.stream().sorted().limit(NAMES_MAX).toList())
-                + (more > 0 ? " and " + more + " more" : "")
+        return ShortList.of(accounts.stream().sorted().toList(), NAMES_MAX)
                 + ". Give each a new key under the same name, or revoke it with 'dlsms user sign-out ID'.";
     }
 

@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.language.ShortList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,9 +26,7 @@ public sealed interface SheetFile {
 
     /** Lists the first items for a remark, and counts the rest. */
     static String listed(Collection<?> items) {
-        int more = items.size() - NOTES_NAMED_MAX;
-        return items.stream().limit(NOTES_NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
+        return ShortList.of(items, NOTES_NAMED_MAX);
     }
 
     /** Lists row numbers for a remark, such as "rows 2, 3". */
@@ -159,17 +157,13 @@ public sealed interface SheetFile {
             if (notes.isEmpty()) {
                 return this;
             }
-            String named = notes.stream()
-                    .limit(NOTES_NAMED_MAX)
-                    .mapToObj(lines::get)
-                    .map(line -> "row " + line.row() + description.apply(line))
-                    .collect(Collectors.joining(", "));
+            Stream<String> named =
+                    notes.stream().mapToObj(lines::get).map(line -> "row " + line.row() + description.apply(line));
             int[] kept = IntStream.range(0, lines.size())
                     .filter(index -> !notes.get(index))
                     .toArray();
-            int more = notes.cardinality() - NOTES_NAMED_MAX;
             return new Table(
-                    format + ", without " + named + (more > 0 ? " and " + more + " more" : ""),
+                    format + ", without " + ShortList.of(named, notes.cardinality(), NOTES_NAMED_MAX),
                     columns,
                     titles,
                     product,
