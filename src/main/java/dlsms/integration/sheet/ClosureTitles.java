@@ -15,8 +15,9 @@ final class ClosureTitles {
             + "|bibliothèques?(?: universitaire| de l.université)?|bibliotecas?(?: de la universidad)?";
 
     /** Includes the holidays that are not {@link HolidayWords#HOLIDAY_NAMES}, because many libraries stay open. */
-    private static final String REASONS = "(?:due to|because of|wegen|aufgrund)(?: (?:an?|the|de[rs]|eine[rs]|von))? \\w+"
-            + "|(?:christmas|new year['’]?s) eve|(?:spring|summer|autumn|fall|winter)|break|recess|holidays?|no classes"
+    private static final String REASONS = "(?:due to|because of|wegen|aufgrund)"
+            + "(?: (?:an?|the|de[rs]|eine[rs]|von))? \\w+"
+            + "|eve|spring|summer|autumn|fall|winter|break|recess|holidays?|no classes"
             + "|staff (?:training|development|meeting)|maintenance|renovations?|refurbishment|inventory|stocktaking"
             + "|cleaning|strike|snow|martin luther|observance|observed|heiligabend|silvester|rosenmontag|fronleichnam"
             + "|allerheiligen|reformationstag|heilige drei könige|christi|feiertage|brückentag|jahreswechsel|inventur"
@@ -28,14 +29,15 @@ final class ClosureTitles {
 
     /** A number by itself is not a date, because it may name a building. */
     private static final String TIMES = DAYS + " ?" + MONTH + "|" + MONTH + "\\.? " + DAYS
-            + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d+(?:[-./:]+\\d+)+|20\\d\\d|[12]\\."
+            + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d\\d?:\\d\\d|20\\d\\d(?:-\\d\\d-\\d\\d)?"
+            + "|\\d\\d?(?:\\.(?:0?[1-9]|1[0-2])|/\\d\\d?)(?:[./]\\d{2,4})?|\\d\\d?\\."
             + "|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?"
             + "|(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch";
 
     private static final String FILLERS = "please note|(?:regular|normal) hours resume|(?:holiday|opening) hours|hours"
             + "|re-?open(?:s|ing)?|opens? again|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in|of|at"
-            + "|from|to|until|through|and|day|today|annual|bitte beachten|achtung|hinweis|öffnungszeiten|wieder"
-            + "|geöffnet(?<=wieder geöffnet)|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am|ab|vom|von|bis|zum|über"
+            + "|from|to|until|through|and|day|today|annual|bitte beachten|achtung|hinweis|öffnungszeiten"
+            + "|wieder geöffnet|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am|ab|vom|von|bis|zum|über"
             + "|zwischen|und|heute|ganztägig|gesetzlicher|la|pour|exceptionnelle|por";
 
     private static final Pattern KNOWN = words("(?<!\\w)(?:"

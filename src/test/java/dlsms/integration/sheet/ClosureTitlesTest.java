@@ -119,6 +119,8 @@ class ClosureTitlesTest {
                 "Library closed next Monday | Main",
                 "Library closure postponed | Main",
                 "Library closed? | Main",
+                "Library closed 10-14 | Main",
+                "Geschlossen ab 14.30 | Recht",
                 "Public Library closed | Main",
                 "Staff library closed | Main",
                 "University closed | Main",
