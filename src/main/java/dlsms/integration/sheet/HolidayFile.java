@@ -123,6 +123,8 @@ public final class HolidayFile {
             return read(TextFile.of(file), window, new ReadBudget());
         } catch (FileLimit.Exceeded e) {
             return new Unreadable(e.getMessage());
+        } catch (TextFile.UnknownEncoding e) {
+            return new Unreadable(e.getMessage() + ": save the calendar in UTF-8");
         } catch (IOException e) {
             return new Unreadable("the calendar is damaged: save or download it once more");
         } catch (DateTimeException e) {

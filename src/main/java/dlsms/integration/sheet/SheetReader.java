@@ -102,6 +102,9 @@ public final class SheetReader {
                     : text(CsvRows.of(file, encoding, budget), budget);
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
+        } catch (TextFile.UnknownEncoding e) {
+            return new SheetFile.Unreadable(
+                    e.getMessage() + ": save it as .xlsx or as CSV in UTF-8, or name its encoding with --encoding");
         } catch (IOException e) {
             return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
         }

@@ -22,44 +22,6 @@ import java.util.regex.Pattern;
  */
 record TextFile(byte[] file, int start, Charset charset) {
 
-    private static final Charset CHINESE = Charset.forName("GB18030");
-    private static final Charset TRADITIONAL = Charset.forName("Big5");
-
-    /**
-     * Matches a likely Chinese name, which has at least two characters. A wrongly decoded Western letter appears as a
-     * single Chinese character between Latin letters.
-     */
-    private static final Pattern CHINESE_WORD = Pattern.compile("(?<![A-Za-z])\\p{IsHan}{2,}(?![A-Za-z])");
-
-    private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
-
-    private static final Charset JAPANESE = Charset.forName("windows-31j");
-
-    /** Matches full-width letters. Chinese text that is decoded as Japanese has mostly half-width ones. */
-    private static final Pattern JAPANESE_WORD = Pattern.compile("(?<![A-Za-z])[\\p{IsHan}ぁ-ー]{2,}+(?![A-Za-z])");
-
-    private static final int JAPANESE_LETTERS_MIN = 8;
-
-    private static final Charset CYRILLIC = Charset.forName("windows-1251");
-    private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
-
-    /** A Chinese name can look like a Cyrillic word by chance, so a file needs the letters of several words. */
-    private static final int CYRILLIC_LETTERS_MIN = 12;
-
-    private static final Charset CENTRAL_EUROPEAN = Charset.forName("windows-1250");
-
-    /** Matches Polish and Czech letters in places where their bytes make no sense in a Western encoding. */
-    private static final Pattern CENTRAL_EUROPEAN_SIGN =
-            Pattern.compile("\\p{L}[łą]\\p{Ll}|(?<!\\p{L})Ł\\p{Ll}{2}|ř[áí]");
-
-    private static final Charset TURKISH = Charset.forName("windows-1254");
-
-    /** Matches Turkish letters in places where the Icelandic ones with the same bytes don't occur. */
-    private static final Pattern TURKISH_SIGN = Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
-
-    /** The number of non-ASCII characters for which one such sign is enough. */
-    private static final int CHARS_PER_SIGN = 20;
-
     private static final Pattern NON_ASCII_WORD = Pattern.compile("[A-Za-z]{0,20}\\P{ASCII}[A-Za-z\\P{ASCII}]{0,20}");
     private static final int EXAMPLES_MAX = 5;
 
@@ -71,18 +33,23 @@ record TextFile(byte[] file, int start, Charset charset) {
         this(file, 0, charset);
     }
 
+    /** The file is not in Unicode, and makes sense in none of the encodings that can be detected. */
+    static final class UnknownEncoding extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        private UnknownEncoding() {
+            super("the file's encoding is not recognized, so its letters would be wrong");
+        }
+    }
+
     /** Detects the file's encoding. */
-    static TextFile of(byte[] file) {
+    static TextFile of(byte[] file) throws UnknownEncoding {
         return ofByteOrder(file)
                 .or(() -> strict(file, StandardCharsets.UTF_8))
                 .or(() -> damaged(file))
-                .or(() -> strict(file, CYRILLIC).filter(TextFile::isCyrillic))
-                .or(() -> strict(file, JAPANESE).filter(TextFile::isJapanese))
-                .or(() -> strict(file, TRADITIONAL).filter(text -> isTraditional(file) && text.isChinese()))
-                .or(() -> strict(file, CHINESE).filter(TextFile::isChinese))
-                .or(() -> strict(file, CENTRAL_EUROPEAN).filter(text -> text.hasSigns(CENTRAL_EUROPEAN_SIGN)))
-                .or(() -> strict(file, TURKISH).filter(text -> text.hasSigns(TURKISH_SIGN)))
-                .orElseGet(() -> new TextFile(file, WesternEncodings.of(file)));
+                .or(() -> LegacyEncodings.detect(file))
+                .orElseThrow(UnknownEncoding::new);
     }
 
     /** Detects an encoding with a byte order mark, or UTF-16 without one. */
@@ -165,7 +132,8 @@ record TextFile(byte[] file, int start, Charset charset) {
         return zeros > file.length / 4 ? Optional.of(new TextFile(file, charset)) : Optional.empty();
     }
 
-    private static Optional<TextFile> strict(byte[] file, Charset charset) {
+    /** Returns empty if the file has bytes that are invalid in this encoding. */
+    static Optional<TextFile> strict(byte[] file, Charset charset) {
         try {
             sum(new InputStreamReader(new ByteArrayInputStream(file), charset.newDecoder()), String::length);
             return Optional.of(new TextFile(file, charset));
@@ -183,49 +151,12 @@ record TextFile(byte[] file, int start, Charset charset) {
         return right > 2 * broken ? Optional.of(text) : Optional.empty();
     }
 
-    /**
-     * Returns whether the file is more likely Big5 than GB18030. Both use two bytes per character, but with different
-     * ranges for common characters.
-     */
-    private static boolean isTraditional(byte[] file) {
-        int traditional = 0;
-        int simplified = 0;
-        for (int at = 0; at + 1 < file.length; at++) {
-            int first = file[at] & 0xFF;
-            if (first > ASCII_MAX) {
-                traditional += first >= 0xA4 && first <= 0xC6 ? 1 : 0;
-                simplified += first >= 0xB0 && first <= 0xD7 && (file[at + 1] & 0xFF) > 0xA0 ? 1 : 0;
-                at++;
-            }
-        }
-        return traditional > simplified;
-    }
-
-    private boolean isChinese() {
-        long letters = charsIn(CHINESE_LETTER);
-        return letters > 0 && 2 * charsIn(CHINESE_WORD) > letters;
-    }
-
-    private boolean isCyrillic() {
-        long inWords = charsIn(CYRILLIC_WORD);
-        return inWords >= CYRILLIC_LETTERS_MIN && 2 * inWords > nonAsciiChars();
-    }
-
-    private boolean isJapanese() {
-        long inWords = charsIn(JAPANESE_WORD);
-        return inWords >= JAPANESE_LETTERS_MIN && 4 * inWords > 3 * nonAsciiChars();
-    }
-
-    private boolean hasSigns(Pattern sign) {
-        long signs = sum(piece -> sign.matcher(piece).results().count());
-        return signs * CHARS_PER_SIGN > nonAsciiChars();
-    }
-
-    private long nonAsciiChars() {
+    long nonAsciiChars() {
         return sum(piece -> piece.chars().filter(each -> each > ASCII_MAX).count());
     }
 
-    private long charsIn(Pattern words) {
+    /** Returns the total length of the matches in the text. */
+    long charsIn(Pattern words) {
         return sum(piece -> words.matcher(piece)
                 .results()
                 .mapToLong(word -> word.end() - word.start())

@@ -1,0 +1,183 @@
+package dlsms.integration.sheet;
+
+import java.nio.charset.Charset;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Detects the encoding of a file that is not in Unicode. The same bytes are valid in many encodings, so each one is
+ * chosen only if the decoded words are plausible in its languages. ICU's detector is made for prose, and often fails on
+ * lists of names.
+ */
+final class LegacyEncodings {
+
+    /** The most frequent Korean syllables in the names of people and of places in a library. */
+    private static final Pattern COMMON_KOREAN = Pattern.compile("[김이박최정강조윤장임한오서신권황안송류전홍고문양손배백허유"
+            + "남심노하곽성차주우구민진나지엄채원천방공현함변염여추도소석선설마길연위표명기반왕금옥육인맹제모준수영은희호재미경"
+            + "동혜승상훈예아태철숙순자용종규빈근환혁형범시다보병광창식찬건린율세대중앙관열람실층좌학번름과교부생터디룸트북"
+            + "일사법의료본분캠퍼스그휴게]");
+
+    private static final Pattern HANGUL = Pattern.compile("[가-힣]");
+
+    /** Kana, and the most frequent kanji in such names. */
+    private static final Pattern COMMON_JAPANESE = Pattern.compile("[ぁ-ー佐藤鈴木高橋田中伊渡辺山本村小林加吉松井上口清水崎森"
+            + "池石川原野岡島大谷宮内西東北南前後長太郎子美一花真由健翔陽菜愛結優和恵裕明直樹介也平央図書館閲覧室階席学習番号氏名]");
+
+    /**
+     * Matches a likely Chinese name, which has at least two characters. A wrongly decoded Western letter appears as a
+     * single Chinese character between Latin letters.
+     */
+    private static final Pattern CHINESE_WORD = Pattern.compile("(?<![A-Za-z])\\p{IsHan}{2,}(?![A-Za-z])");
+
+    private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
+
+    /** In GB18030, the common characters whose pinyin begins with x, y or z have first bytes from this one on. */
+    private static final int CHINESE_XYZ_BYTE = 0xD0;
+
+    /** A Chinese text with this many different first bytes almost certainly has one of those characters. */
+    private static final int CHINESE_FIRST_BYTES_MIN = 18;
+
+    /** Matches full-width letters. Chinese text that is decoded as Japanese has mostly half-width ones. */
+    private static final Pattern JAPANESE_WORD = Pattern.compile("(?<![A-Za-z])[\\p{IsHan}ぁ-ー]{2,}+(?![A-Za-z])");
+
+    private static final int JAPANESE_LETTERS_MIN = 8;
+
+    /** Matches a word with one accent, in which only the last letter can be a final sigma. */
+    private static final Pattern GREEK_WORD = Pattern.compile("(?<!\\p{L})(?=\\p{L}{3})"
+            + "(?:[ΆΈΉΊΌΎΏ]|[Α-Ω]?[α-ρσ-ωϊϋ]*+[άέήίόύώΐ])[α-ρσ-ωϊϋ]*+(?:ς|(?<!σ))(?!\\p{L})");
+
+    private static final int GREEK_LETTERS_MIN = 6;
+
+    private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
+    private static final Pattern CYRILLIC_NAME = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ][а-яёіїє]{2}");
+    private static final Pattern CYRILLIC_VOWEL = Pattern.compile("(?iu)[аеёиоуыэюяіїє]");
+
+    /** A Chinese name can look like a Cyrillic word by chance, so a file needs the letters of several words. */
+    private static final int CYRILLIC_LETTERS_MIN = 12;
+
+    /** Matches Polish and Czech letters in places where their bytes make no sense in a Western encoding. */
+    private static final Pattern CENTRAL_EUROPEAN_SIGN =
+            Pattern.compile("\\p{L}[łą]\\p{Ll}|(?<!\\p{L})Ł\\p{Ll}{2}|ř[áí]");
+
+    /** Matches Turkish letters in places where the Icelandic ones with the same bytes don't occur. */
+    private static final Pattern TURKISH_SIGN = Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
+
+    /** The number of non-ASCII characters for which one such sign is enough. */
+    private static final int CHARS_PER_SIGN = 20;
+
+    /**
+     * Matches a word without ASCII letters, which is what another script becomes in a Western encoding. Rules made of
+     * one symbol and lists of umlauts are left out.
+     */
+    private static final Pattern GARBLED_WORD = Pattern.compile(
+            "(?<![A-Za-z\\P{ASCII}])(?![äöüßÄÖÜ]++(?!\\P{ASCII}))(\\P{ASCII})(?!\\1{2})\\P{ASCII}{2,}+(?![A-Za-z])");
+
+    private static final int GARBLED_CHARS_MIN = 5;
+
+    private static final int ASCII_MAX = 127;
+
+    private record Candidate(String charset, Predicate<TextFile> isPlausible) {}
+
+    /** The stricter tests come first. */
+    private static final List<Candidate> CANDIDATES = List.of(
+            new Candidate("x-windows-949", LegacyEncodings::isKorean),
+            new Candidate("windows-1253", LegacyEncodings::isGreek),
+            new Candidate("windows-1251", LegacyEncodings::isCyrillic),
+            new Candidate("windows-31j", text -> hasMany(COMMON_JAPANESE, text) || isJapanese(text)),
+            new Candidate("EUC-JP", text -> hasMany(COMMON_JAPANESE, text)),
+            new Candidate("Big5", text -> isTraditional(text.file()) && isChinese(text)),
+            new Candidate("GB18030", text -> isChinese(text) && !lacksChineseXyz(text.file())),
+            new Candidate("windows-1250", text -> hasSigns(CENTRAL_EUROPEAN_SIGN, text)),
+            new Candidate("windows-1254", text -> hasSigns(TURKISH_SIGN, text)));
+
+    private LegacyEncodings() {}
+
+    /** Returns empty if the file is in another script, and no encoding is plausible. */
+    static Optional<TextFile> detect(byte[] file) {
+        return CANDIDATES.stream()
+                .flatMap(each -> TextFile.strict(file, Charset.forName(each.charset())).filter(each.isPlausible()).stream())
+                .findFirst()
+                .or(() -> Optional.of(new TextFile(file, WesternEncodings.of(file))).filter(text -> !isGarbled(text)));
+    }
+
+    private static boolean isKorean(TextFile text) {
+        return hasMany(COMMON_KOREAN, text) && 10 * text.charsIn(HANGUL) > 9 * text.nonAsciiChars();
+    }
+
+    /** Any encoding of two bytes per character can give a common letter or two by chance, even in every row. */
+    private static boolean hasMany(Pattern letters, TextFile text) {
+        var found = new BitSet();
+        long count = text.sum(piece -> {
+            letters.matcher(piece).results().forEach(letter -> found.set(piece.charAt(letter.start())));
+            return letters.matcher(piece).results().count();
+        });
+        return found.cardinality() > 2 && 3 * count > text.nonAsciiChars();
+    }
+
+    private static boolean isGreek(TextFile text) {
+        long inWords = text.charsIn(GREEK_WORD);
+        return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars();
+    }
+
+    /** Hebrew, Arabic and Greek also decode to Cyrillic words, but without capitals or with few vowels. */
+    private static boolean isCyrillic(TextFile text) {
+        long inWords = text.charsIn(CYRILLIC_WORD);
+        long letters = text.nonAsciiChars();
+        return inWords >= CYRILLIC_LETTERS_MIN
+                && 2 * inWords > letters
+                && text.charsIn(CYRILLIC_NAME) > 0
+                && 10 * text.charsIn(CYRILLIC_VOWEL) > 3 * letters;
+    }
+
+    private static boolean isJapanese(TextFile text) {
+        long inWords = text.charsIn(JAPANESE_WORD);
+        return inWords >= JAPANESE_LETTERS_MIN && 4 * inWords > 3 * text.nonAsciiChars();
+    }
+
+    /**
+     * Returns whether the file is more likely Big5 than GB18030. Both use two bytes per character, but with different
+     * ranges for common characters.
+     */
+    private static boolean isTraditional(byte[] file) {
+        int traditional = 0;
+        int simplified = 0;
+        for (int at = 0; at + 1 < file.length; at++) {
+            int first = file[at] & 0xFF;
+            if (first > ASCII_MAX) {
+                traditional += first >= 0xA4 && first <= 0xC6 ? 1 : 0;
+                simplified += first >= 0xB0 && first <= 0xD7 && (file[at + 1] & 0xFF) > 0xA0 ? 1 : 0;
+                at++;
+            }
+        }
+        return traditional > simplified;
+    }
+
+    private static boolean isChinese(TextFile text) {
+        long letters = text.charsIn(CHINESE_LETTER);
+        return letters > 0 && 2 * text.charsIn(CHINESE_WORD) > letters;
+    }
+
+    /** Korean and Japanese also decode to Chinese words, but their common letters have only the lower first bytes. */
+    private static boolean lacksChineseXyz(byte[] file) {
+        var firstBytes = new BitSet();
+        for (int at = 0; at < file.length; at++) {
+            if (file[at] < 0) {
+                firstBytes.set(file[at++] & 0xFF);
+            }
+        }
+        return firstBytes.cardinality() >= CHINESE_FIRST_BYTES_MIN && firstBytes.nextSetBit(CHINESE_XYZ_BYTE) < 0;
+    }
+
+    private static boolean hasSigns(Pattern sign, TextFile text) {
+        long signs = text.sum(piece -> sign.matcher(piece).results().count());
+        return signs * CHARS_PER_SIGN > text.nonAsciiChars();
+    }
+
+    private static boolean isGarbled(TextFile text) {
+        long garbled = text.charsIn(GARBLED_WORD);
+        return garbled >= GARBLED_CHARS_MIN && 2 * garbled > text.nonAsciiChars();
+    }
+}
