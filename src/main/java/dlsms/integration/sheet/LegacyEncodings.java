@@ -49,7 +49,8 @@ final class LegacyEncodings {
     private static final Pattern GREEK_WORD = Pattern.compile("(?<!\\p{L})(?=\\p{L}{3})"
             + "(?:[ΆΈΉΊΌΎΏ]|[Α-Ω]?[α-ρσ-ωϊϋ]*+[άέήίόύώΐ])[α-ρσ-ωϊϋ]*+(?:ς|(?<!σ))(?!\\p{L})");
 
-    private static final int GREEK_LETTERS_MIN = 6;
+    /** A Chinese name with rare characters can look like a short Greek word. */
+    private static final int GREEK_LETTERS_MIN = 12;
 
     private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
     private static final Pattern CYRILLIC_NAME = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ][а-яёіїє]{2}");
@@ -114,7 +115,7 @@ final class LegacyEncodings {
             letters.matcher(piece).results().forEach(letter -> found.set(piece.charAt(letter.start())));
             return letters.matcher(piece).results().count();
         });
-        return found.cardinality() > 2 && 3 * count > text.nonAsciiChars();
+        return found.cardinality() > 2 && 5 * count > 2 * text.nonAsciiChars();
     }
 
     private static boolean isGreek(TextFile text) {
