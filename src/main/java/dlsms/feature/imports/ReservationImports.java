@@ -252,7 +252,8 @@ public final class ReservationImports {
                 missing.stream().collect(Collectors.partitioningBy(Missing::isKeptOutside));
         Stream<ImportReport.Change> first = byKept.get(false).stream().map(each -> missing(each, known));
         Stream<ImportReport.Change> last = byKept.get(true).stream().map(each -> missing(each, known));
-        int missingInPeriod = (int) missing.stream().filter(each -> !each.isOutside()).count();
+        int missingInPeriod =
+                (int) missing.stream().filter(each -> !each.isOutside()).count();
         return ImportReport.checked(
                 table.format() + remark,
                 table.ignored(),

@@ -153,7 +153,9 @@ final class SkippedRows {
     }
 
     long reasonChars() {
-        return skipped.keySet().stream().mapToLong(row -> reason(row).orElseThrow().length()).sum();
+        return skipped.keySet().stream()
+                .mapToLong(row -> reason(row).orElseThrow().length())
+                .sum();
     }
 
     /** Returns the first {@link ImportReport#SHOWN_MAX} reasons. */

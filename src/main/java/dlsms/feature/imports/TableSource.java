@@ -90,7 +90,8 @@ record TableSource(
         if (report.done()) {
             LOG.info("event=import-rows-skipped kind={} rows={}", kind, skipped.count());
         }
-        return report.with(new ImportReport.Skipped(skipped.shown(), file.or(copy).orElseThrow()), skipped.count());
+        return report.with(
+                new ImportReport.Skipped(skipped.shown(), file.or(copy).orElseThrow()), skipped.count());
     }
 
     private SheetReader readerWith(Mapping mapping) {

@@ -116,7 +116,8 @@ final class HolidayWords {
     static final String CHINESE_HOLIDAY_NAMES = "元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?";
 
     /** Matches the titles of common public holidays. */
-    static final Pattern HOLIDAYS = words("(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
+    static final Pattern HOLIDAYS =
+            words("(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
     /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
     static final Pattern IS_OBSERVANCE =

@@ -23,8 +23,8 @@ final class LegacyEncodings {
     private static final Pattern HANGUL = Pattern.compile("[가-힣]");
 
     /** Kana, and the most frequent kanji in such names. */
-    private static final Pattern COMMON_JAPANESE = Pattern.compile("[ぁ-ー佐藤鈴木高橋田中伊渡辺山本村小林加吉松井上口清水崎森"
-            + "池石川原野岡島大谷宮内西東北南前後長太郎子美一花真由健翔陽菜愛結優和恵裕明直樹介也平央図書館閲覧室階席学習番号氏名]");
+    private static final Pattern COMMON_JAPANESE = Pattern.compile(
+            "[ぁ-ー佐藤鈴木高橋田中伊渡辺山本村小林加吉松井上口清水崎森" + "池石川原野岡島大谷宮内西東北南前後長太郎子美一花真由健翔陽菜愛結優和恵裕明直樹介也平央図書館閲覧室階席学習番号氏名]");
 
     /**
      * Matches a likely Chinese name, which has at least two characters. A wrongly decoded Western letter appears as a
@@ -99,9 +99,11 @@ final class LegacyEncodings {
     /** Returns empty if the file is in another script, and no encoding is plausible. */
     static Optional<TextFile> detect(byte[] file) {
         return CANDIDATES.stream()
-                .flatMap(each -> TextFile.strict(file, Charset.forName(each.charset())).filter(each.isPlausible()).stream())
+                .flatMap(each ->
+                        TextFile.strict(file, Charset.forName(each.charset())).filter(each.isPlausible()).stream())
                 .findFirst()
-                .or(() -> Optional.of(new TextFile(file, WesternEncodings.of(file))).filter(text -> !isGarbled(text)));
+                .or(() -> Optional.of(new TextFile(file, WesternEncodings.of(file)))
+                        .filter(text -> !isGarbled(text)));
     }
 
     private static boolean isKorean(TextFile text) {

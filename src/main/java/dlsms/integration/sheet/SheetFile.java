@@ -70,7 +70,8 @@ public sealed interface SheetFile {
 
         /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
         public Table orProduct(ProductMapping fallback) {
-            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows, rowCharsMax);
+            return new Table(
+                    format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows, rowCharsMax);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -81,7 +82,8 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(lines.size(), index -> change.apply(lines.get(index))),
-                    shiftedRows, rowCharsMax);
+                    shiftedRows,
+                    rowCharsMax);
         }
 
         /** Returns the table with a column under another name, or ignored if that name is empty. */
@@ -118,7 +120,8 @@ public sealed interface SheetFile {
                         others.remove(first);
                         return new Line(line.row(), cells, others);
                     }),
-                    shiftedRows, rowCharsMax);
+                    shiftedRows,
+                    rowCharsMax);
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
@@ -135,7 +138,8 @@ public sealed interface SheetFile {
                         edit.accept(cells);
                         return new Line(line.row(), cells, line.others());
                     }),
-                    shiftedRows, rowCharsMax);
+                    shiftedRows,
+                    rowCharsMax);
         }
 
         /**
@@ -168,7 +172,8 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(kept.length, index -> lines.get(kept[index])),
-                    shiftedRows, rowCharsMax);
+                    shiftedRows,
+                    rowCharsMax);
         }
     }
 

@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -134,14 +136,17 @@ class SkippedRowsTest {
 
     @Test
     void nothingIsImportedIfTheFileOfSkippedRowsWouldBeTooLarge() {
-        String valid = "label,start,end,remark\nR1," + day(-3) + " 09:00,10:00,\n";
-        String invalid = "R9," + day(-3) + " 09:00,10:00," + "x".repeat(10_000) + "\n";
-        assertThat(take("reservations", valid + invalid.repeat(1_200), SKIP).toString())
-                .contains("skippedCharsMax");
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("label", "start", "end", "remark"));
+        rows.add(List.of("R1", day(-3) + " 09:00", "10:00", ""));
+        rows.addAll(Collections.nCopies(1_200, List.of("R9", day(-3) + " 09:00", "10:00", "x".repeat(10_000))));
+        JsonObject refused = take("reservations", SheetWriter.file(rows, true), SKIP);
+        assertThat(refused.toString()).contains("skippedCharsMax");
         assertThat(tables.rows("reservations")).isEmpty();
 
-        String oneLongRow = valid + invalid + invalid.replace("x", "").repeat(1_199);
-        assertThat(file(take("reservations", oneLongRow, SKIP)).lines()).hasSize(1_201);
+        rows.subList(3, rows.size()).replaceAll(row -> row.subList(0, 3));
+        JsonObject imported = take("reservations", SheetWriter.file(rows, true), SKIP);
+        assertThat(file(imported).lines()).hasSize(1_201);
         assertThat(tables.rows("reservations")).hasSize(1);
     }
 

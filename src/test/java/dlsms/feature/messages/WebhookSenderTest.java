@@ -91,7 +91,8 @@ class WebhookSenderTest {
                 "",
                 Optional.empty(),
                 Optional.empty());
-        AccountStanding standing = AccountStanding.NEW.with(AccountStanding.NEW.profile().withPageLanguage("de"));
+        AccountStanding standing =
+                AccountStanding.NEW.with(AccountStanding.NEW.profile().withPageLanguage("de"));
         var reader = new User(new UserId(4), "S4", "Ann \"O\"", "hash", Role.STUDENT, Library.MORNING, standing);
         var letter = new Letter(
                 "12-3-webhook-sms",

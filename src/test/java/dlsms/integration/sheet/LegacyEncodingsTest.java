@@ -21,7 +21,8 @@ class LegacyEncodingsTest {
 
     private static String names(SheetFile file) {
         return switch (file) {
-            case SheetFile.Table table -> table.lines().stream().map(line -> line.cell(NAME)).collect(Collectors.joining("/"));
+            case SheetFile.Table table ->
+                table.lines().stream().map(line -> line.cell(NAME)).collect(Collectors.joining("/"));
             case SheetFile.Unreadable unreadable -> unreadable.why();
         };
     }
@@ -65,6 +66,7 @@ class LegacyEncodingsTest {
     void fileThatIsNotRecognizedIsRefusedUntilItsEncodingIsNamed(String encoding, String names) {
         byte[] file = file(encoding, names);
         assertThat(names(READER.read(file, Optional.empty()))).contains("encoding is not recognized", "UTF-8");
-        assertThat(names(READER.read(file, Optional.of(Charset.forName(encoding))))).isEqualTo(names);
+        assertThat(names(READER.read(file, Optional.of(Charset.forName(encoding)))))
+                .isEqualTo(names);
     }
 }
