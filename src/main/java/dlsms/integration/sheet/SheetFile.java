@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.language.ShortList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,9 +26,7 @@ public sealed interface SheetFile {
 
     /** Lists the first items for a remark, and counts the rest. */
     static String listed(Collection<?> items) {
-        int more = items.size() - NOTES_NAMED_MAX;
-        return items.stream().limit(NOTES_NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
+        return ShortList.of(items, NOTES_NAMED_MAX);
     }
 
     /** Lists row numbers for a remark, such as "rows 2, 3". */
@@ -46,6 +44,7 @@ public sealed interface SheetFile {
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
      * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link WideRows}
+     * @param rowCharsMax the length of the longest row in the file, with a separator after each cell
      */
     record Table(
             String format,
@@ -53,17 +52,9 @@ public sealed interface SheetFile {
             SequencedMap<String, String> titles,
             Optional<ProductMapping> product,
             List<Line> lines,
-            Set<Integer> shiftedRows)
+            Set<Integer> shiftedRows,
+            int rowCharsMax)
             implements SheetFile {
-
-        public Table(
-                String format,
-                List<String> columns,
-                SequencedMap<String, String> titles,
-                Optional<ProductMapping> product,
-                List<Line> lines) {
-            this(format, columns, titles, product, lines, Set.of());
-        }
 
         /** Returns the titles of the columns that are not used. */
         public List<String> ignored() {
@@ -74,12 +65,13 @@ public sealed interface SheetFile {
 
         /** Returns the table with a remark added to the description of its format. */
         public Table remarked(String remark) {
-            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
+            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows, rowCharsMax);
         }
 
         /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
         public Table orProduct(ProductMapping fallback) {
-            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
+            return new Table(
+                    format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows, rowCharsMax);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -90,7 +82,8 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(lines.size(), index -> change.apply(lines.get(index))),
-                    shiftedRows);
+                    shiftedRows,
+                    rowCharsMax);
         }
 
         /** Returns the table with a column under another name, or ignored if that name is empty. */
@@ -127,7 +120,8 @@ public sealed interface SheetFile {
                         others.remove(first);
                         return new Line(line.row(), cells, others);
                     }),
-                    shiftedRows);
+                    shiftedRows,
+                    rowCharsMax);
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
@@ -144,7 +138,8 @@ public sealed interface SheetFile {
                         edit.accept(cells);
                         return new Line(line.row(), cells, line.others());
                     }),
-                    shiftedRows);
+                    shiftedRows,
+                    rowCharsMax);
         }
 
         /**
@@ -166,22 +161,19 @@ public sealed interface SheetFile {
             if (notes.isEmpty()) {
                 return this;
             }
-            String named = notes.stream()
-                    .limit(NOTES_NAMED_MAX)
-                    .mapToObj(lines::get)
-                    .map(line -> "row " + line.row() + description.apply(line))
-                    .collect(Collectors.joining(", "));
+            Stream<String> named =
+                    notes.stream().mapToObj(lines::get).map(line -> "row " + line.row() + description.apply(line));
             int[] kept = IntStream.range(0, lines.size())
                     .filter(index -> !notes.get(index))
                     .toArray();
-            int more = notes.cardinality() - NOTES_NAMED_MAX;
             return new Table(
-                    format + ", without " + named + (more > 0 ? " and " + more + " more" : ""),
+                    format + ", without " + ShortList.of(named, notes.cardinality(), NOTES_NAMED_MAX),
                     columns,
                     titles,
                     product,
                     new LineView(kept.length, index -> lines.get(kept[index])),
-                    shiftedRows);
+                    shiftedRows,
+                    rowCharsMax);
         }
     }
 

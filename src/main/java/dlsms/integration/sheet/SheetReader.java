@@ -102,6 +102,9 @@ public final class SheetReader {
                     : text(CsvRows.of(file, encoding, budget), budget);
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
+        } catch (TextFile.UnknownEncoding e) {
+            return new SheetFile.Unreadable(
+                    e.getMessage() + ": save it as .xlsx or as CSV in UTF-8, or name its encoding with --encoding");
         } catch (IOException e) {
             return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
         }
@@ -254,6 +257,7 @@ public final class SheetReader {
         List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
         var dates = new HalfConvertedDates();
         List<Integer> hidden = new ArrayList<>();
+        var rowCharsMax = new AtomicInteger(header.titleCells().chars());
         var wide = new WideRows(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
@@ -262,6 +266,7 @@ public final class SheetReader {
                 hidden.add(row.number());
             }
             wide.add(row);
+            rowCharsMax.accumulateAndGet(row.chars(), Math::max);
             return true;
         });
         if (failure.isPresent()) {
@@ -279,7 +284,8 @@ public final class SheetReader {
                         top.names(),
                         top.product(),
                         lines.lines(),
-                        wide.shifted()));
+                        wide.shifted(),
+                        rowCharsMax.get()));
     }
 
     private static String aboutRows(String remark, List<Integer> rows) {
