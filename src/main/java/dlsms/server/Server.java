@@ -98,6 +98,7 @@ public final class Server implements AutoCloseable {
                     signIn,
                     useCases.messageSettings().ownerMails(),
                     config.access().allowUnauthenticated());
+            parts.<AutoCloseable>own(access.accounts()::sendWaitingMails);
             var seatFeed = parts.own(new SeatFeed(gateway));
             var doctor = DoctorSetup.create(
                     config,

@@ -67,6 +67,7 @@ public final class WebNode implements AutoCloseable {
 
     public final OneNode one;
     public final SeatFeed feed;
+    public final Access access;
 
     private final Passwords passwords = QuickPasswords.pool();
     private final Backups backups;
@@ -93,7 +94,7 @@ public final class WebNode implements AutoCloseable {
                 Duration.ofDays(Tokens.STAY_DAYS_DEFAULT));
         backups = new Backups(one.useCases.gateway(), Pieces::new);
         var gate = new Gate(TrustedProxies.parse(TrustedProxies.USUAL), Long.MAX_VALUE);
-        var access = Access.of(
+        access = Access.of(
                 one.gateway,
                 tokens,
                 passwords,

@@ -60,15 +60,22 @@ public final class Accounts {
     private final Gateway gateway;
     private final Passwords passwords;
     private final OwnerMails mails;
+    private final PasswordMails passwordMails;
     private final boolean isStrict;
     private final AccountLists lists;
 
     Accounts(Gateway gateway, Passwords passwords, OwnerMails mails, boolean isStrict) {
         this.mails = mails;
+        this.passwordMails = new PasswordMails(gateway, mails);
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.passwords = passwords;
         this.lists = new AccountLists(gateway);
+    }
+
+    /** Sends the emails that are still held back. Call it when the node stops. */
+    public void sendWaitingMails() {
+        passwordMails.sendWaiting();
     }
 
     /** The data entered to register an account. */
@@ -456,22 +463,10 @@ public final class Accounts {
                 .thenApply(result -> result.map(changed -> {
                     // A password that staff have set is announced by a notice.
                     if (call.actor().user().equals(user.id()) && !result.basis().replayed()) {
-                        announcePassword(user, changed, proof);
+                        passwordMails.announce(user, changed, proof);
                     }
                     return changed;
                 }));
-    }
-
-    /** Emails the owner about a password that somebody else may have set. */
-    private void announcePassword(User before, User after, String proof) {
-        boolean isFirst = before.passwordHash().isEmpty()
-                && before.standing().identities().isEmpty()
-                && before.standing().signedOut().isEmpty();
-        if (!isFirst) {
-            mails.send(after, "password-changed");
-        } else if (!proof.equals(SeatCommand.SetPassword.BY_EMAIL)) {
-            mails.send(after, "password-set");
-        }
     }
 
     /**

@@ -375,9 +375,11 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
-    void firstPasswordIsAnnouncedAtOnce() {
+    void firstPasswordIsAnnouncedOnceThePagesHaveReportedTheirLanguage() {
         administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
         redeem("S8", SignIns.code(staff, "S8"));
+        staff.ok("PATCH /v1/users/student:S8/messageSettings", "{'page_language':'de'}");
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.one.ownerMails.isEmpty());
         assertThat(node.one.ownerMails).containsOnly(Map.entry("new@uni.example", "password-set"));
 
         redeem("S8", SignIns.code(staff, "S8"));
@@ -385,7 +387,7 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
-    void firstPasswordIsAnnouncedUnlessItsCodeCameByEmail() {
+    void firstPasswordIsAnnouncedWithoutAVisitUnlessItsCodeCameByEmail() {
         administrator.ok(
                 "POST /v1/users:import",
                 SignIns.imported("student_id,name,email\nS7,Ann,ann@uni.example\nS8,Bob,bob@uni.example\n"));
@@ -394,7 +396,24 @@ class CredentialsTest extends OnOneNode {
         assertThat(redeem("S7", node.one.ownerMails.remove("ann@uni.example"))).isEqualTo("OK");
         redeem("S8", SignIns.code(staff, "S8"));
 
+        node.one.clock.forward(PasswordMails.LANGUAGE_WAIT_MAX);
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> node.one.ownerMails.containsKey("bob@uni.example"));
         assertThat(node.one.ownerMails).containsOnly(Map.entry("bob@uni.example", "password-set"));
+    }
+
+    @Test
+    void waitingEmailAboutAFirstPasswordIsSentOnceWhenTheNodeStops() {
+        administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
+        redeem("S8", SignIns.code(staff, "S8"));
+        assertThat(node.one.ownerMails).isEmpty();
+
+        node.access.accounts().sendWaitingMails();
+        assertThat(node.one.ownerMails.remove("new@uni.example")).isEqualTo("password-set");
+        node.access.accounts().sendWaitingMails();
+        assertThat(node.one.ownerMails).isEmpty();
     }
 
     @Test
