@@ -312,7 +312,7 @@ final class TableFiles {
         String outside = report.getMissingOutsidePeriod() == 0
                 ? ""
                 : report.getMissingOutsidePeriod()
-                        + " missing outside the file's period: only --remove-all-missing deletes them\n";
+                        + " missing ones are outside the file's period: only --remove-all-missing deletes them\n";
         return report.getDrawEntryCount() + report.getWaitlistEntryCount() + report.getOfferCount() == 0
                 ? outside
                 : "affected: %d draw entries, %d waitlist entries, %d offers\n"

@@ -201,7 +201,8 @@ public final class ReservationImports {
                 rows.match(stored -> known.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
             boolean isOutside = each.end() <= first.start() || each.start() >= until;
             // A file of upcoming bookings says nothing about those that have begun outside its period.
-            boolean hasBegunOutside = isOutside && each.start() <= Micros.of(now);
+            boolean hasBegunOutside = each.start() <= Micros.of(now)
+                    && (isOutside || each.start() < first.start() && each.end() > Micros.of(now));
             boolean isMissing = skipped.canFindMissing()
                     && each.wasOpen()
                     && each.isReplaceable()
@@ -252,8 +253,6 @@ public final class ReservationImports {
                 missing.stream().collect(Collectors.partitioningBy(Missing::isKeptOutside));
         Stream<ImportReport.Change> first = byKept.get(false).stream().map(each -> missing(each, known));
         Stream<ImportReport.Change> last = byKept.get(true).stream().map(each -> missing(each, known));
-        int missingInPeriod =
-                (int) missing.stream().filter(each -> !each.isOutside()).count();
         return ImportReport.checked(
                 table.format() + remark,
                 table.ignored(),
@@ -261,7 +260,7 @@ public final class ReservationImports {
                         .limit(ImportReport.SHOWN_MAX)
                         .toList(),
                 new ImportReport.Counts(
-                        added.size(), changed.size(), rows.unchanged(), missingInPeriod, cells.problemCount()),
+                        added.size(), changed.size(), rows.unchanged(), missing.size(), cells.problemCount()),
                 cells.problems());
     }
 

@@ -191,7 +191,7 @@ class SkippedRowsTest {
         String kept = BOOKINGS + booking("S2021001", "R1", 5, ",");
         tables.take("reservations", kept + booking("S2021001", "R1", 2, ",") + booking("S2021001", "R1", 37, ","));
         assertThat(tables.take("reservations", kept, "remove_missing"))
-                .contains("\"missing\":0", "\"missing_outside_period\":2", "period, kept");
+                .contains("\"missing\":2", "\"missing_outside_period\":2", "period, kept");
         assertThat(tables.rows("reservations")).hasSize(3);
         assertThat(tables.take("reservations", kept, "remove_all_missing")).contains("period, deleted");
         assertThat(tables.rows("reservations")).hasSize(1);
@@ -206,18 +206,18 @@ class SkippedRowsTest {
     }
 
     @Test
-    void runningStayIsMissingOnlyIfItReachesIntoTheFilesPeriod() {
+    void runningStayThatBeganBeforeTheFilesPeriodIsNotMissing() {
         String running = booking("S2021001", "R1", 2, ",");
         tables.take("reservations", BOOKINGS + running);
         node.one.clock.forward(
                 Duration.between(node.one.gateway.now(), day(2).atTime(10, 0).toInstant(ZoneOffset.UTC)));
         tables = new TableCalls(JsonCalls.staff(node));
-        String tomorrow = BOOKINGS + booking("S2021002", "R2", 3, ",");
-        assertThat(tables.take("reservations", tomorrow, "remove_all_missing"))
-                .contains("\"missing\":0", "\"missing_outside_period\":0", "\"done\":true");
-        String today = booking("S2021002", "R2", 2, ",").replace("09:00", "10:30");
-        assertThat(tables.take("reservations", tomorrow + today, "remove_missing"))
-                .contains("\"missing\":1", "09:00, deleted", "\"done\":true");
+        for (String next : List.of(
+                booking("S2021002", "R2", 3, ","),
+                booking("S2021002", "R2", 2, ",").replace("09:00", "10:30") + booking("S2021002", "R2", 3, ","))) {
+            assertThat(tables.take("reservations", BOOKINGS + next, "remove_all_missing"))
+                    .contains("\"missing\":0", "\"done\":true");
+        }
     }
 
     @Test

@@ -67,8 +67,8 @@ export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }
     { ...each, effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'), details: each.text })));
 
 /** @param {string} kind @param {ImportReport} report */
-export const missingList = (kind, { rows = [], missing = 0, missing_outside_period: outside = 0 }) =>
-  reviewList('missing', count('transfer.missing', missing + outside), rows.filter((each) => each.change === 'MISSING')
+export const missingList = (kind, { rows = [], missing = 0 }) =>
+  reviewList('missing', count('transfer.missing', missing), rows.filter((each) => each.change === 'MISSING')
     .map((each) => ({ ...each, effect: '', details: details(kind, each) })));
 
 /** @param {string} name @param {string} title @param {Line[]} lines */

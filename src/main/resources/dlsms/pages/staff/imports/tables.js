@@ -99,7 +99,7 @@ export function importTable(kind, done) {
       ? option('skip_invalid_rows', say('transfer.skip-invalid')) : nothing,
     shown.skipped_count ? skippedList(shown, () => saveSkipped(shown)) : nothing];
   const removing = (/** @type {ImportReport} */ { missing = 0, missing_outside_period: outside = 0 }) => [
-    missing
+    missing > outside
       ? option('remove_missing', say(outside ? 'transfer.remove-in-period' : 'transfer.remove-missing')) : nothing,
     outside ? option('remove_all_missing', count('transfer.remove-all', outside)) : nothing];
   const view = (/** @type {typeof mapping} */ shownMapping) => form(say(`staff.import-${kind}`), html`
@@ -112,7 +112,7 @@ export function importTable(kind, done) {
     ${report?.conflict_count ? conflictList(kind, report) : nothing}
     ${report?.conflict_count && kind === 'reservations'
       ? option('skip_conflicts', say('transfer.skip-conflicts')) : nothing}
-    ${(report?.missing || report?.missing_outside_period) && ['reservations', 'loans'].includes(kind)
+    ${report?.missing && ['reservations', 'loans'].includes(kind)
       ? [missingList(kind, report), removing(report)] : nothing}
     ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
     ${kind === 'openingHours' && report ? option('cancel_reservations', say('staff.cancel-those')) : nothing}`,
@@ -158,5 +158,5 @@ export function importTable(kind, done) {
  * @param {ImportReport} report @param {Options} options
  */
 const hasWork = (report, options) => Boolean(
-  report.added || report.changed || report.left_out || (options.remove_all_missing && report.missing_outside_period)
-  || ((options.remove_missing || options.remove_all_missing) && report.missing));
+  report.added || report.changed || report.left_out || (options.remove_all_missing && report.missing)
+  || (options.remove_missing && (report.missing ?? 0) > (report.missing_outside_period ?? 0)));
