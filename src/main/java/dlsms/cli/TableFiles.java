@@ -1,5 +1,6 @@
 package dlsms.cli;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -231,7 +232,7 @@ final class TableFiles {
                 && path.toFile().length() == 0;
         if (rows > 0 && !isLeftOver) {
             try {
-                Files.createFile(path);
+                Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             } catch (IOException e) {
                 throw new FatalCondition(ExitCode.USAGE, "can't make " + path + " for " + content + ": " + e);
             }
@@ -315,7 +316,7 @@ final class TableFiles {
                         + " missing ones are outside the file's period: only --remove-all-missing deletes them\n";
         return report.getDrawEntryCount() + report.getWaitlistEntryCount() + report.getOfferCount() == 0
                 ? outside
-                : "affected: %d draw entries, %d waitlist entries, %d offers\n"
+                : outside + "affected: %d draw entries, %d waitlist entries, %d offers\n"
                         .formatted(report.getDrawEntryCount(), report.getWaitlistEntryCount(), report.getOfferCount());
     }
 

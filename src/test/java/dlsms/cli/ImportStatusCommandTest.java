@@ -1,5 +1,6 @@
 package dlsms.cli;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -43,6 +44,7 @@ class ImportStatusCommandTest {
                             .out())
                     .contains("done: 1 new");
             assertThat(report).contains(Files.readAllLines(codes).get(1).replace("N1,Ann,", ""));
+            assertThat(Files.getPosixFilePermissions(codes)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             assertThat(node.type("import-status", "other").err()).contains("no reachable node knows");
         }
     }
