@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the pages, sections and classes that README, docs/ and the sources refer to exist. */
 class DocumentsTest {
@@ -32,8 +34,26 @@ class DocumentsTest {
 
     @Test
     void everyLinkTargetExists() {
+        assertThat(brokenLinks(pages())).isEmpty();
+    }
+
+    @Test
+    void everyLinkTargetExistsInThePackagedManual(@TempDir Path manual) throws IOException, InterruptedException {
+        Process packaging = new ProcessBuilder("bin/package-manual", manual.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(packaging.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(packaging.waitFor()).as(output).isZero();
+
+        List<Path> pages =
+                files(manual).filter(file -> file.toString().endsWith(".md")).toList();
+        assertThat(pages).contains(manual.resolve("CHANGELOG.md"), manual.resolve("docs/runbook.md"));
+        assertThat(brokenLinks(pages)).isEmpty();
+    }
+
+    private static List<String> brokenLinks(List<Path> pages) {
         var broken = new ArrayList<String>();
-        for (Path page : pages()) {
+        for (Path page : pages) {
             LINK.matcher(read(page))
                     .results()
                     .filter(link -> isBroken(page, link))
@@ -41,7 +61,7 @@ class DocumentsTest {
                         broken.add(page + ": " + link.group());
                     });
         }
-        assertThat(broken).isEmpty();
+        return broken;
     }
 
     private static boolean isBroken(Path page, MatchResult link) {
