@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import dlsms.arch.DocumentedError;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
 import dlsms.core.seat.Refusal;
@@ -35,8 +36,6 @@ class RefusalTextsTest {
     private static final List<String> LANGUAGES = List.of("en-GB", "de", "zh");
 
     /** Matches a row of the error table in docs/api/api.md: reason, gRPC code, text, details and HTTP status. */
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `([A-Z_]+)` \\| [A-Z_]+ \\|[^|]*\\|([^|]*)\\| \\d+ \\|$");
 
     /**
      * The reasons that the HTTP port returns before it has found a method, and the page's own for a missing response.
@@ -134,9 +133,8 @@ class RefusalTextsTest {
     }
 
     private static List<JsonObject> refused() throws IOException {
-        Stream<JsonObject> ofMethods = ROW.matcher(Files.readString(Path.of("docs/api/api.md")))
-                .results()
-                .map(row -> problem(row.group(1), examples(row.group(1), row.group(2))));
+        Stream<JsonObject> ofMethods = DocumentedError.readAll(Path.of("")).stream()
+                .map(error -> problem(error.reason(), examples(error.reason(), error.details())));
         Stream<JsonObject> others = WITHOUT_METHOD.stream().map(reason -> problem(reason, Map.of()));
         Stream<JsonObject> ofCases = Stream.of(
                 problem("BAD_TEXT", Map.of("field", "password")),

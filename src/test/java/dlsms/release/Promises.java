@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import dlsms.arch.DocumentedError;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -40,7 +41,6 @@ final class Promises {
     private static final Pattern METRIC = Pattern.compile("\"(dlsms[._][a-z0-9._]+)\"");
     private static final Pattern VARIABLE = Pattern.compile("\"(DLSMS_[A-Z_]+)\"");
     private static final Pattern OLD_ROUTE = Pattern.compile("route\\(\"([A-Z]+) (/[^\"]*)\"");
-    private static final Pattern REASON = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\| ([A-Z_]+) \\|");
 
     private final SortedMap<String, SortedSet<String>> all = new TreeMap<>();
     private final Path home;
@@ -125,11 +125,7 @@ final class Promises {
             add("variables", VARIABLE.matcher(text).results().map(found -> found.group(1)));
             add("routes", OLD_ROUTE.matcher(text).results().map(Promises::pair));
         }
-        add(
-                "reasons",
-                REASON.matcher(Files.readString(home.resolve("docs/api/api.md")))
-                        .results()
-                        .map(Promises::pair));
+        add("reasons", DocumentedError.readAll(home).stream().map(error -> error.reason() + ":" + error.code()));
     }
 
     private static String pair(MatchResult found) {

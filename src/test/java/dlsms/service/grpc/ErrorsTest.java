@@ -3,6 +3,7 @@ package dlsms.service.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.rpc.RetryInfo;
+import dlsms.arch.DocumentedError;
 import dlsms.core.rules.Refusals;
 import dlsms.integration.auth.AccountFault;
 import dlsms.service.Failure;
@@ -12,10 +13,8 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -23,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the error table in docs/api/api.md lists exactly the errors that the API returns. */
+/** Checks that the error tables in docs/api/api.md list exactly the errors that the API returns. */
 class ErrorsTest {
 
     private static final Metadata.Key<String> PUSHBACK =
@@ -31,19 +30,21 @@ class ErrorsTest {
 
     @Test
     void documentedErrorsMatchTheActualErrors() throws IOException {
-        SortedMap<String, List<String>> rows = rows();
+        SortedMap<String, DocumentedError> rows = rows();
         SortedMap<String, String> said = new TreeMap<>();
         for (RefusedCall refusal : refusals()) {
             said.put(refusal.reason(), refusal.code() + ": " + refusal.text());
-            List<String> row = rows.get(refusal.reason());
+            DocumentedError row = rows.get(refusal.reason());
             assertThat(row).as("row of %s", refusal.reason()).isNotNull();
-            assertThat(row.get(2)).isEqualTo(refusal.code().name());
-            if (row.get(3).endsWith("…")) {
-                assertThat(refusal.text()).startsWith(row.get(3).replace("…", ""));
-            } else if (!row.get(3).startsWith("says")) {
-                assertThat(refusal.text()).isEqualTo(row.get(3));
+            assertThat(row.code()).isEqualTo(refusal.code().name());
+            if (row.text().endsWith("…")) {
+                assertThat(refusal.text()).startsWith(row.text().replace("…", ""));
+            } else if (!row.text().startsWith("says")) {
+                assertThat(refusal.text()).isEqualTo(row.text());
             }
-            refusal.details().keySet().forEach(detail -> assertThat(row.get(4)).contains(detail));
+            refusal.details()
+                    .keySet()
+                    .forEach(detail -> assertThat(row.details()).contains(detail));
         }
         assertThat(said.keySet()).isEqualTo(rows.keySet());
     }
@@ -67,10 +68,10 @@ class ErrorsTest {
     /** An API layer can then derive the HTTP status from the kind alone, as it does the gRPC code. */
     @Test
     void reasonsOfTheSameKindHaveTheSameHttpStatus() throws IOException {
-        SortedMap<String, List<String>> rows = rows();
-        SortedMap<Problem.Kind, String> codes = new TreeMap<>();
+        SortedMap<String, DocumentedError> rows = rows();
+        SortedMap<Problem.Kind, Integer> codes = new TreeMap<>();
         for (Problem problem : problems()) {
-            String code = rows.get(problem.reason()).get(5);
+            int code = rows.get(problem.reason()).httpStatus();
             assertThat(codes.getOrDefault(problem.kind(), code))
                     .as(problem.reason())
                     .isEqualTo(code);
@@ -118,16 +119,9 @@ class ErrorsTest {
         return Stream.concat(failures.stream().map(Problem::of), others).toList();
     }
 
-    /** Returns the cells of each row of the error table, keyed by reason. */
-    private static SortedMap<String, List<String>> rows() throws IOException {
-        SortedMap<String, List<String>> rows = new TreeMap<>();
-        for (String line : Files.readAllLines(Path.of("docs/api/api.md"))) {
-            List<String> cells =
-                    Arrays.stream(line.split("\\|")).map(String::strip).toList();
-            if (cells.size() == 6 && cells.get(1).matches("`[A-Z_]+`")) {
-                rows.put(cells.get(1).replace("`", ""), cells);
-            }
-        }
+    private static SortedMap<String, DocumentedError> rows() throws IOException {
+        SortedMap<String, DocumentedError> rows = new TreeMap<>();
+        DocumentedError.readAll(Path.of("")).forEach(row -> rows.put(row.reason(), row));
         return rows;
     }
 }
