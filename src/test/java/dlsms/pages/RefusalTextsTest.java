@@ -35,8 +35,6 @@ class RefusalTextsTest {
 
     private static final List<String> LANGUAGES = List.of("en-GB", "de", "zh");
 
-    /** Matches a row of the error table in docs/api/api.md: reason, gRPC code, text, details and HTTP status. */
-
     /**
      * The reasons that the HTTP port returns before it has found a method, and the page's own for a missing response.
      */
