@@ -135,7 +135,7 @@ public final class LibraryClient implements AutoCloseable {
                 majority.heard(error);
                 timeouts += error.timedOut() ? 1 : 0;
                 // If the last attempt merely timed out, the previous failure is more informative.
-                why = why.filter(earlier -> error.timedOut()).or(() -> Optional.of(error));
+                if (why.isEmpty() || !error.timedOut()) { why = Optional.of(error); }
                 long waitNanos = waitNanos(error);
                 if (!error.mayPass() || System.nanoTime() + waitNanos - deadline >= 0) {
                     throw why.get();
@@ -346,7 +346,7 @@ public final class LibraryClient implements AutoCloseable {
                     if (!e.goesToAnotherNode()) {
                         throw e;
                     }
-                    why = why.filter(earlier -> e.unreachable()).or(() -> Optional.of(e));
+                    if (why.isEmpty() || !e.unreachable()) { why = Optional.of(e); }
                     majority.heard(e);
                 }
             }

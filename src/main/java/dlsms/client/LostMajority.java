@@ -41,6 +41,6 @@ final class LostMajority {
 
     /** Returns the lost-majority error once all nodes have been tried. */
     Optional<ClusterError> certain() {
-        return reportedError.filter(error -> agreeing >= nodes).map(error -> maybeDone ? error.afterUnknown() : error);
+        return agreeing >= nodes ? reportedError.map(error -> maybeDone ? error.afterUnknown() : error) : Optional.empty();
     }
 }

@@ -127,7 +127,8 @@ public final class OriginalRoutes {
     }
 
     private static void set(Message.Builder request, String name, String text) {
-        field(request, name).filter(field -> !text.isEmpty()).ifPresent(field -> {
+        if (text.isEmpty()) { return; }
+field(request, name).ifPresent(field -> {
             boolean isFlag = field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN;
             request.setField(field, isFlag ? text.equals("true") : FieldValues.read(field, name, text));
         });

@@ -101,6 +101,17 @@ class TidyTest {
         assertThat(found).isEmpty();
     }
 
+    /** A condition that doesn't depend on the filtered value belongs in an {@code if} or a conditional expression. */
+    @Test
+    void everyFilterUsesItsParameter() {
+        var found = new ArrayList<String>();
+        for (CompilationUnitTree unit : parsed) {
+            FilterCalls.ignoringTheirParameter(unit)
+                    .forEach(lambda -> found.add(unit.getSourceFile().getName() + ": " + lambda));
+        }
+        assertThat(found).isEmpty();
+    }
+
     /** Without a {@code default}, the compiler names each switch that a new command needs. */
     @Test
     void noSwitchOverCommandsHasADefault() {

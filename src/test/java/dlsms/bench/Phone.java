@@ -74,7 +74,7 @@ final class Phone implements StudentPage.Network {
         attempt(headers, request, 1, result);
         return counted(request.path(), result).thenApply(response -> {
             if (request.isPersistent()) {
-                unanswered = Optional.of(key).filter(any -> response.isFailure());
+                unanswered = response.isFailure() ? Optional.of(key) : Optional.empty();
             }
             if (isRecorded && request.path().startsWith("/v1/")) {
                 traffic.record(response);

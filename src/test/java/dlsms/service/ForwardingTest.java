@@ -162,7 +162,7 @@ class ForwardingTest {
             forwarded.add(command);
             synchronized (answers) {
                 return CompletableFuture.completedFuture(
-                        always.filter(last -> answers.isEmpty()).orElseGet(answers::removeFirst));
+                        always.isPresent() && answers.isEmpty() ? always.get() : answers.removeFirst());
             }
         }
 

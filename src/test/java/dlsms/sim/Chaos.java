@@ -177,7 +177,7 @@ final class Chaos {
     private void crash(SimulatedNode node) {
         var struck = new ArrayList<>(List.of(node));
         if (dice.nextInt(8) == 0) {
-            world.nodes().values().stream().filter(each -> dice.nextBoolean()).forEach(struck::add);
+            for (var each : world.nodes().values()) { if (dice.nextBoolean()) { struck.add(each); } }
         }
         for (SimulatedNode each : struck) {
             if (each.isUp()) {

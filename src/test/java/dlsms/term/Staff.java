@@ -202,10 +202,8 @@ final class Staff {
     private void closeSeat(Dice dice) {
         Slot slot =
                 dice.percent(40) ? new Slot(service.now(), service.now().plus(dice.minutes(30, 600))) : later(dice, 2);
-        SeatId seat = anyReservation(dice)
-                .filter(any -> dice.percent(50))
-                .map(Reservation::seat)
-                .orElseGet(() -> anySeat(dice));
+        Optional<Reservation> reserved = anyReservation(dice);
+SeatId seat = reserved.isPresent() && dice.percent(50) ? reserved.get().seat() : anySeat(dice);
         changeSeat(seat, dice.percent(15) ? Library.closed(true) : SeatChanges.closed(slot, "Repairs"), dice);
     }
 

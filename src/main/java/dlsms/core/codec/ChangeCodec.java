@@ -88,10 +88,8 @@ public final class ChangeCodec {
         RecordChange change = event.getChanged();
         return new Changed(
                 cause(change.getCause()),
-                Optional.of(change.getBefore())
-                        .filter(any -> change.hasBefore())
-                        .map(RecordCodec::decode),
-                Optional.of(change.getAfter()).filter(any -> change.hasAfter()).map(RecordCodec::decode));
+                change.hasBefore() ? Optional.of(RecordCodec.decode(change.getBefore())) : Optional.empty(),
+                change.hasAfter() ? Optional.of(RecordCodec.decode(change.getAfter())) : Optional.empty());
     }
 
     private static Cause cause(String name) {

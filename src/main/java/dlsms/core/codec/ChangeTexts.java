@@ -55,7 +55,7 @@ final class ChangeTexts {
                 .add("role", change.role())
                 .add(change.texts(), ProfileField::field)
                 .add(change.flags(), AccountFlag::field)
-                .add("forgive no-shows", Optional.of(true).filter(any -> change.forgive()))
+                .add("forgive no-shows", change.forgive() ? Optional.of(true) : Optional.empty())
                 .add(
                         "staff in",
                         change.assignment()
@@ -67,7 +67,7 @@ final class ChangeTexts {
                                 .filter(given -> given.needsStaffRoles())
                                 .map(given -> given.role().field()))
                 .add("student ID", change.studentId())
-                .add("unlink", Optional.of(true).filter(any -> change.unlink()))
+                .add("unlink", change.unlink() ? Optional.of(true) : Optional.empty())
                 .text();
     }
 

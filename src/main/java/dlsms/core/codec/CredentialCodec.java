@@ -66,14 +66,13 @@ final class CredentialCodec {
                                 Micros.toInstant(key.getCreated()),
                                 Micros.toInstant(key.getUntil())))
                         .toList(),
-                Optional.of(record.getSecondFactor())
-                        .filter(any -> record.hasSecondFactor())
-                        .map(factor -> new SecondFactor(
+                record.hasSecondFactor() ? Optional.of(decode(record.getSecondFactor())) : Optional.empty()); }
+
+private static SecondFactor decode(dlsms.wire.command.SecondFactor factor) { return new SecondFactor(
                                 factor.getSeed(),
                                 factor.getLastStep(),
                                 factor.getFailures(),
-                                Micros.toInstant(factor.getLockedUntil()))));
-    }
+                                Micros.toInstant(factor.getLockedUntil())); }
 
     static Command.Builder put(Command.Builder target, CredentialCommand command) {
         int user = command.user().value();

@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import java.util.Optional;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Scope;
@@ -113,9 +114,9 @@ public final class NamesCodec {
     public static DayTotals decode(TotalsRecord record) {
         SortedMap<Figure, SortedMap<Integer, Long>> figures = new TreeMap<>();
         for (TotalsRecord.Series series : record.getSeriesList()) {
-            Figure figure = Figure.of(series.getFigure())
-                    .filter(any -> series.getKeyStepsCount() == series.getAmountsCount())
-                    .orElseThrow(() -> new CorruptDataException("figure " + series.getFigure() + " can't be read"));
+            Optional<Figure> known = Figure.of(series.getFigure());
+if (known.isEmpty() || series.getKeyStepsCount() != series.getAmountsCount()) { throw new CorruptDataException("figure " + series.getFigure() + " can't be read"); }
+Figure figure = known.get();
             SortedMap<Integer, Long> amounts = new TreeMap<>();
             int key = 0;
             for (int at = 0; at < series.getAmountsCount(); at++) {

@@ -110,17 +110,11 @@ public final class OutcomeCodec {
         Refusal refusal = refusal(rejection.getReason());
         return new Outcome.Rejected(
                 refusal,
-                Optional.of(rejection.getStatus())
-                        .filter(any -> rejection.hasStatus())
-                        .map(ReservationCodec::decode),
-                Optional.of(rejection.getSlot())
-                        .filter(any -> rejection.hasSlot())
-                        .map(ValueCodec::decode),
-                Optional.of(rejection.getLimit())
-                        .filter(any -> rejection.hasLimit())
-                        .map(max -> new Refusal.Limit(limitName(rejection, refusal), max)),
+                rejection.hasStatus() ? Optional.of(ReservationCodec.decode(rejection.getStatus())) : Optional.empty(),
+                rejection.hasSlot() ? Optional.of(ValueCodec.decode(rejection.getSlot())) : Optional.empty(),
+                rejection.hasLimit() ? Optional.of(new Refusal.Limit(limitName(rejection, refusal), rejection.getLimit())) : Optional.empty(),
                 ValueCodec.optional(rejection.hasPossibleFrom(), rejection.getPossibleFrom()),
-                Optional.of(rejection.getItem()).filter(any -> rejection.hasItem()),
+                rejection.hasItem() ? Optional.of(rejection.getItem()) : Optional.empty(),
                 Optional.of(rejection.getSettingName())
                         .filter(name -> !name.isEmpty())
                         .map(name -> new Refusal.Setting(name, rejection.getSetting())));

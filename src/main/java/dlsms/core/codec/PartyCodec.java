@@ -87,7 +87,7 @@ final class PartyCodec {
                         new UserId(guest.getUserId()),
                         guest.getByMail(),
                         guest.getRevision(),
-                        Optional.of(guest.getAccepted()).filter(any -> guest.hasAccepted())))
+                        guest.hasAccepted() ? Optional.of(guest.getAccepted()) : Optional.empty()))
                 .toList();
     }
 

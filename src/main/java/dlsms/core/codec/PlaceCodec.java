@@ -167,10 +167,10 @@ final class PlaceCodec {
 
     static SeatCommand decode(ChangePlace command) {
         var change = new PlaceDetails.Change(
-                Optional.of(command.getName()).filter(any -> command.hasName()),
-                Optional.of(command.getFloor()).filter(any -> command.hasFloor()),
-                Optional.of(command.getContact()).filter(any -> command.hasContact()),
-                Optional.of(command.getPlan()).filter(any -> command.hasPlan()).map(PlaceCodec::decode),
+                command.hasName() ? Optional.of(command.getName()) : Optional.empty(),
+                command.hasFloor() ? Optional.of(command.getFloor()) : Optional.empty(),
+                command.hasContact() ? Optional.of(command.getContact()) : Optional.empty(),
+                command.hasPlan() ? Optional.of(decode(command.getPlan())) : Optional.empty(),
                 library(command.getLibraryMap()),
                 LocalName.joined(NamedFieldCodec.read(LocalName.values(), command), command.getOtherNamesMap()));
         return new SeatCommand.ChangePlace(new Scope(command.getBranch(), command.getArea()), change);

@@ -91,13 +91,11 @@ public final class SeatCodec {
                 details.getFeaturesList().stream().map(SeatFeature::valueOf).toList(),
                 NamedFieldCodec.quantities(details),
                 Stream.concat(
-                                Stream.of(details.getClosing()).filter(any -> details.hasClosing()),
+                                details.hasClosing() ? Stream.of(details.getClosing()) : Stream.empty(),
                                 details.getMoreClosingsList().stream())
                         .map(SeatCodec::decode)
                         .toList(),
-                Optional.of(details.getPosition())
-                        .filter(any -> details.hasPosition())
-                        .map(SeatCodec::decode),
+                details.hasPosition() ? Optional.of(decode(details.getPosition())) : Optional.empty(),
                 details.getRetired(),
                 NamedFieldCodec.read(SeatText.values(), details),
                 details.getLentList().stream().map(ValueCodec::decode).toList(),
@@ -187,20 +185,16 @@ public final class SeatCodec {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         change.getFeaturesMap().forEach((name, has) -> features.put(SeatFeature.valueOf(name), has));
         return new SeatChange(
-                Optional.of(change.getLabel()).filter(any -> change.hasLabel()),
-                Optional.of(change.getHasPower()).filter(any -> change.hasHasPower()),
-                Optional.of(change.getHasMonitor()).filter(any -> change.hasHasMonitor()),
-                Optional.of(change.getMaintenance()).filter(any -> change.hasMaintenance()),
+                change.hasLabel() ? Optional.of(change.getLabel()) : Optional.empty(),
+                change.hasHasPower() ? Optional.of(change.getHasPower()) : Optional.empty(),
+                change.hasHasMonitor() ? Optional.of(change.getHasMonitor()) : Optional.empty(),
+                change.hasMaintenance() ? Optional.of(change.getMaintenance()) : Optional.empty(),
                 features,
                 NamedFieldCodec.quantities(change),
-                Optional.of(change.getClosing())
-                        .filter(any -> change.hasClosing())
-                        .map(SeatCodec::decode),
-                Optional.of(change.getPosition())
-                        .filter(any -> change.hasPosition())
-                        .map(SeatCodec::decode),
-                Optional.of(change.getRetired()).filter(any -> change.hasRetired()),
-                Optional.of(change.getArea()).filter(any -> change.hasArea()),
+                change.hasClosing() ? Optional.of(decode(change.getClosing())) : Optional.empty(),
+                change.hasPosition() ? Optional.of(decode(change.getPosition())) : Optional.empty(),
+                change.hasRetired() ? Optional.of(change.getRetired()) : Optional.empty(),
+                change.hasArea() ? Optional.of(change.getArea()) : Optional.empty(),
                 NamedFieldCodec.read(SeatText.values(), change));
     }
 

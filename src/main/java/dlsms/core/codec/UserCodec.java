@@ -116,10 +116,7 @@ public final class UserCodec {
                 List.copyOf(NamedFieldCodec.flags(standing).keySet()),
                 standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
-                Optional.of(standing.getCode())
-                        .filter(any -> standing.hasCode())
-                        .map(code -> new OneTimeCode(
-                                code.getHash(), Micros.toInstant(code.getUntil()), code.getByFullStaff())),
+                standing.hasCode() ? Optional.of(new OneTimeCode(standing.getCode().getHash(), Micros.toInstant(standing.getCode().getUntil()), standing.getCode().getByFullStaff())) : Optional.empty(),
                 ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
                 new AccountAccess(
                         standing.hasAssignment()
@@ -206,13 +203,13 @@ public final class UserCodec {
 
     private static UserChange change(ChangeUser change) {
         return new UserChange(
-                Optional.of(change.getName()).filter(any -> change.hasName()),
-                Optional.of(Role.of(change.getStaff(), change.getOperator())).filter(any -> change.hasStaff()),
+                change.hasName() ? Optional.of(change.getName()) : Optional.empty(),
+                change.hasStaff() ? Optional.of(Role.of(change.getStaff(), change.getOperator())) : Optional.empty(),
                 NamedFieldCodec.read(ProfileField.values(), change),
                 NamedFieldCodec.flags(change),
                 change.getForgive(),
-                Optional.of(decode(change.getBranches())).filter(any -> change.hasBranches()),
-                Optional.of(change.getStudentId()).filter(any -> change.hasStudentId()),
+                change.hasBranches() ? Optional.of(decode(change.getBranches())) : Optional.empty(),
+                change.hasStudentId() ? Optional.of(change.getStudentId()) : Optional.empty(),
                 change.getUnlink());
     }
 

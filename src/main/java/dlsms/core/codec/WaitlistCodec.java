@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.StoredNeeds;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.SeatNeeds;
 import dlsms.core.seat.WaitlistEntry;
@@ -52,18 +53,15 @@ final class WaitlistCodec {
                 ValueCodec.optional(entry.hasEnd(), entry.getEnd()),
                 Micros.toInstant(entry.getCreated()),
                 ValueCodec.optional(entry.hasNotified(), entry.getNotified()),
-                Optional.of(entry.getOffer())
-                        .filter(any -> entry.hasOffer())
-                        .map(offer -> new Offer(
+                entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(), entry.getArea(), entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty()); }
+
+private static Offer decode(dlsms.wire.command.Offer offer) { return new Offer(
                                 new SeatId(offer.getSeatId()),
                                 ValueCodec.decode(offer.getSlot()),
                                 Micros.toInstant(offer.getUntil()),
-                                offer.getHeld())),
-                entry.getArea(),
-                Optional.of(entry.getNeeds())
-                        .filter(any -> entry.hasNeeds())
-                        .map(needs -> new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms())));
-    }
+                                offer.getHeld()); }
+
+private static SeatNeeds decode(StoredNeeds needs) { return new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms()); }
 
     static JoinWaitlist encode(SeatCommand.JoinWaitlist command) {
         var join = JoinWaitlist.newBuilder()

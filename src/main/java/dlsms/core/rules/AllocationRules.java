@@ -123,8 +123,7 @@ final class AllocationRules {
         if (draft.now().isBefore(exists) || allocation.draw().freeze().isEmpty()) {
             return Optional.of(Refusal.NUMBER_TOO_EARLY.rejected().from(exists));
         }
-        return Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected())
-                .filter(any -> !substitute && allocation.isSubstituted(draft.now()));
+        return !substitute && allocation.isSubstituted(draft.now()) ? Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected()) : Optional.empty();
     }
 
     private static Decision enter(LoanDraft draft, Allocation allocation, String number) {

@@ -132,7 +132,7 @@ final class ApplicationRules {
             return Decision.of(Refusal.NO_OFFER.rejected());
         }
         boolean isNew = found.get().status() == Status.OFFERED;
-        Optional<Outcome.Rejected> full = LoanRules.full(draft).filter(any -> isNew);
+        Optional<Outcome.Rejected> full = isNew ? LoanRules.full(draft) : Optional.empty();
         if (full.isPresent()) {
             return Decision.of(full.get());
         }

@@ -351,12 +351,9 @@ final class ArrivalRules {
                         : Collections.min(List.of(
                                 presentSince(context, arrival.proof(), away),
                                 checkInOfStay(context, away).orElseThrow())));
-        return deadlines
-                .extended(context, away)
-                .checkInDeadline()
-                .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
-                .filter(any -> context.now().isBefore(away.slot().end()))
-                .map(any -> SeatEvent.Changed.updated(
+        boolean isInTime = deadlines.extended(context, away).checkInDeadline().filter(deadline -> new Slot(left, deadline).contains(arrival.time())).isPresent();
+if (!isInTime || !context.now().isBefore(away.slot().end())) { return Optional.empty(); }
+return Optional.of(SeatEvent.Changed.updated(
                         Cause.CAME_BACK,
                         away,
                         arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));

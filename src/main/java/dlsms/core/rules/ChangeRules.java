@@ -136,10 +136,7 @@ final class ChangeRules {
         SeatId to = command.seat();
         var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()));
         Optional<Outcome.Rejected> refused = ReservationRules.refused(context, to, request)
-                // Otherwise users could avoid the cancellation deadline by moving to a place that has none.
-                .or(() -> DeadlineRules.tooLateToCancel(context, from)
-                        .filter(any ->
-                                !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)))
+                .or(() -> tooLateToMove(context, from, to))
                 .or(() -> NoShowRules.moveRefused(context, from, to));
         if (refused.isPresent()) {
             return Decision.of(refused.get());
@@ -155,6 +152,12 @@ final class ChangeRules {
         return ProofRules.moveRefused(context, from, there, command.proof())
                 .map(Decision::of)
                 .orElseGet(() -> moved(context, from, ProofRules.moved(context, from, there, command.proof())));
+    }
+
+    /** Keeps users from avoiding the cancellation deadline by moving to a place that has none. */
+    private static Optional<Outcome.Rejected> tooLateToMove(RuleContext context, Reservation from, SeatId to) {
+        Optional<Outcome.Rejected> tooLate = DeadlineRules.tooLateToCancel(context, from);
+        return tooLate.isPresent() && !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to) ? tooLate : Optional.empty();
     }
 
     private Decision moved(RuleContext context, Reservation from, Reservation there) {

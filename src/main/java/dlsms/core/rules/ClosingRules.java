@@ -94,9 +94,8 @@ final class ClosingRules {
      * holder.
      */
     private static Optional<Outcome.Rejected> isLent(RuleContext context, Seat before, Seat after) {
-        return before.lentIn(new Slot(context.now(), Instant.MAX))
-                .filter(any -> after.maintenance() && !before.maintenance())
-                .map(Refusal.SEAT_LENT::rejected);
+        boolean closes = after.maintenance() && !before.maintenance();
+return closes ? before.lentIn(new Slot(context.now(), Instant.MAX)).map(Refusal.SEAT_LENT::rejected) : Optional.empty();
     }
 
     /**

@@ -28,9 +28,8 @@ final class ExtensionRules {
         Duration length = stay(asked).length();
         return rules.value(BookingRule.MINUTES_MAX)
                 .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
-                .flatMap(max -> length.compareTo(Duration.ofMinutes(max + extra)) > 0
-                        ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra))
-                        : Optional.of(Refusal.OTHERS_WAIT.rejected(max)).filter(any -> isAwaited(asked)));
+                .flatMap(max -> { if (length.compareTo(Duration.ofMinutes(max + extra)) > 0) { return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra)); }
+return isAwaited(asked) ? Optional.of(Refusal.OTHERS_WAIT.rejected(max)) : Optional.empty(); });
     }
 
     /**
@@ -92,9 +91,8 @@ final class ExtensionRules {
     private static Instant extendedFrom(RuledRequest asked) {
         Slot wanted = stay(asked);
         Instant end = asked.old().slot().end();
-        return asked.rules()
-                .value(BookingRule.MINUTES_MAX)
-                .filter(any -> asked.rules().isOn(BookingRule.EXTRA_MINUTES))
+        if (!asked.rules().isOn(BookingRule.EXTRA_MINUTES)) { return end; }
+return asked.rules().value(BookingRule.MINUTES_MAX)
                 .map(max -> wanted.start().plus(Duration.ofMinutes(max)))
                 .filter(usual -> usual.isAfter(end) && usual.isBefore(wanted.end()))
                 .orElse(end);

@@ -100,9 +100,7 @@ final class LinkRules {
         Optional<String> studentId = Optional.of(TypedText.clean(command.studentId()))
                 .filter(next -> !TypedText.same(next, user.studentId()) && !state.isTaken(next, user.id()));
         UserChange change = command.told()
-                .assigned(command.told()
-                        .assignment()
-                        .filter(any -> user.passwordHash().isEmpty()))
+                .assigned(user.passwordHash().isEmpty() ? command.told().assignment() : Optional.empty())
                 .role(command.told().role().filter(next -> mayHave(state, user, next)))
                 .studentId(studentId);
         // The university vouches for the person if it confirms the ID, or gives the role itself.

@@ -108,8 +108,7 @@ final class LoanRules {
     }
 
     static Optional<Outcome.Rejected> full(LoanDraft draft) {
-        return Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
-                .filter(any -> draft.book().loans().size() >= LoanLimits.LOANS_MAX);
+        return draft.book().loans().size() >= LoanLimits.LOANS_MAX ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX)) : Optional.empty();
     }
 
     /** Adds a loan. A log entry may call this only once. */
@@ -239,10 +238,9 @@ final class LoanRules {
             return Optional.of(Refusal.BLOCKED.rejected());
         }
         Instant possible = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTEND_WITHIN);
-        return Optional.of(Refusal.EXTENSION_TOO_EARLY
+        return draft.now().isBefore(possible) ? Optional.of(Refusal.EXTENSION_TOO_EARLY
                         .rejected(LoanLimits.EXTEND_WITHIN.toDays())
-                        .from(possible))
-                .filter(any -> draft.now().isBefore(possible));
+                        .from(possible)) : Optional.empty();
     }
 
     private static Decision endEarly(LoanDraft draft, Loan loan, boolean atDesk) {

@@ -82,8 +82,7 @@ final class MessageRules {
         List<Announcement> told = queue.announcements().stream()
                 .flatMap(each -> each.after(sent).stream())
                 .toList();
-        Optional<MessageProgress> counted = queue.progress()
-                .filter(any -> !done.isEmpty())
+        Optional<MessageProgress> counted = done.isEmpty() ? Optional.empty() : queue.progress()
                 .map(known -> known.plus(sent.size(), done.size() - sent.size()));
         return done.isEmpty() && postponed.isEmpty()
                 ? Decision.of(new Outcome.Done())

@@ -154,9 +154,8 @@ final class PartyRules {
         }
         Party old = there.party();
         // Moving gives guests no more time to confirm. Only a deadline that is tied to the start moves with the start.
-        Optional<Instant> confirmBy = old.confirmBy()
-                .filter(any -> isOnAnyDay(context, there, BookingRule.CONFIRMATIONS_MIN))
-                .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
+        boolean keepsDeadline = old.confirmBy().isPresent() && isOnAnyDay(context, there, BookingRule.CONFIRMATIONS_MIN) && (!inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
+Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
         Reservation moved = withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
         return old.present().isEmpty()
@@ -332,8 +331,8 @@ final class PartyRules {
         Party party = room.party();
         List<Guest> guests = party.guestsWithAnswer(guest, command.accepted());
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        Decision answered = GuestChecks.refused(context, guest, room, confirmed)
-                .filter(any -> command.accepted())
+        Optional<Outcome.Rejected> refused = command.accepted() ? GuestChecks.refused(context, guest, room, confirmed) : Optional.empty();
+Decision answered = refused
                 .map(Decision::of)
                 .orElseGet(() -> changed(context, cause, room, new PartyWish(party.people(), guests)));
         if (answered.outcome() instanceof Outcome.Changed && command.accepted() && !party.isConfirmedBy(guest)) {

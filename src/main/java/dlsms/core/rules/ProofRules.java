@@ -87,7 +87,7 @@ public final class ProofRules {
             case CODE -> Optional.of(Refusal.CODE_NEEDED);
             case DESK -> Optional.of(Refusal.DESK_NEEDED);
         };
-        return refusal.filter(any -> proof.filter(needed::accepts).isEmpty()).map(Refusal::rejected);
+        return proof.filter(needed::accepts).isPresent() ? Optional.empty() : refusal.map(Refusal::rejected);
     }
 
     /**

@@ -49,8 +49,8 @@ final class ReservationRules {
         return refused(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
             Reservation reservation =
                     PartyRules.with(context, reservation(context, command.seat(), request), command.party());
-            return lost(context, reservation)
-                    .filter(any -> !command.late())
+            Optional<Outcome.Rejected> lost = command.late() ? Optional.empty() : lost(context, reservation);
+return lost
                     .map(Decision::of)
                     .orElseGet(() -> new Decision(
                             new Outcome.Reserved(reservation),

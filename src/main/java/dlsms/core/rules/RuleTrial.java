@@ -149,7 +149,7 @@ public final class RuleTrial {
             return Optional.empty();
         }
         releases.add(new Release(open, deadline(open), Cause.NO_SHOW));
-        return Optional.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected()).filter(any -> isLate);
+        return isLate ? Optional.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected()) : Optional.empty();
     }
 
     /**
@@ -180,8 +180,8 @@ public final class RuleTrial {
 
     /** Refuses a meeting that a confirmed guest's own limits or suspension would not have allowed. */
     private Optional<Outcome.Rejected> guestOverLimit(Reservation room, BookingRules rules) {
-        return room.party().confirmedGuests().stream()
-                .filter(guest -> rules.isOn(BookingRule.LIMITS_FOR_GUESTS))
+        if (!rules.isOn(BookingRule.LIMITS_FOR_GUESTS)) { return Optional.empty(); }
+return room.party().confirmedGuests().stream()
                 // The state holds no reservations, and only the path of an offer counts those in the request.
                 .flatMap(guest -> Eligibility.refusedByRules(
                         by(guest, room.created()),

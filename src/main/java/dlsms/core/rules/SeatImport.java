@@ -92,9 +92,8 @@ final class SeatImport {
     private Optional<Seat> labelled(String branch, String area, SeatCommand.SeatRow row) {
         Optional<String> key =
                 row.change().label().filter(label -> !label.isBlank()).map(label -> key(branch, area, label));
-        return key.flatMap(this::oldest)
-                .or(() -> key.filter(any -> row.change().retired().orElse(false))
-                        .flatMap(gone -> oldest(gone + RETIRED)));
+        boolean retires = row.change().retired().orElse(false);
+return key.flatMap(this::oldest).or(() -> retires ? key.flatMap(gone -> oldest(gone + RETIRED)) : Optional.empty());
     }
 
     private int count(Seat seat) {

@@ -31,7 +31,7 @@ final class Stays {
         return with(
                 context,
                 next.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutExcuse())
-                        .withSource(Optional.of(ImportSource.MOVED).filter(any -> staysExempt))
+                        .withSource(staysExempt ? Optional.of(ImportSource.MOVED) : Optional.empty())
                         .withNoCheckIn(staysExempt || next.details().noCheckIn())
                         .withInterrupted(staysInterrupted(context, old, next.slot()))),
                 new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
@@ -68,8 +68,7 @@ final class Stays {
      * seat that the user has reported interrupts the stay, unless more than half of it is over.
      */
     static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
-        Optional<Instant> until = Optional.of(before.slot().end())
-                .filter(any -> context.actor().user().equals(before.user()));
+        Optional<Instant> until = context.actor().user().equals(before.user()) ? Optional.of(before.slot().end()) : Optional.empty();
         Slot stay = before.staySlot();
         boolean isUnusable = before.details().problem().isPresent()
                 && context.has(Behaviour.SEAT_REPORTS)

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import java.time.Instant;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
@@ -32,18 +33,9 @@ final class UndoRules {
 
     Decision undo(RuleContext context, SeatCommand.Undo command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_UNDO, status -> false);
-        return reservations.change(
-                context,
-                command.reservation(),
-                wrong,
-                old -> old.details()
-                        .stay()
-                        .resumableUntil()
-                        .filter(context.now()::isBefore)
-                        .filter(any -> canFollow(context, old))
-                        .map(end ->
-                                resume(context, old, context.rest(old.until(end).slot()), command.proof()))
-                        .orElseGet(() -> Decision.of(Refusal.CANNOT_UNDO.rejected())));
+        return reservations.change(context, command.reservation(), wrong, old -> {
+Optional<Instant> end = old.details().stay().resumableUntil().filter(context.now()::isBefore);
+return end.isPresent() && canFollow(context, old) ? resume(context, old, context.rest(old.until(end.get()).slot()), command.proof()) : Decision.of(Refusal.CANNOT_UNDO.rejected()); });
     }
 
     /**

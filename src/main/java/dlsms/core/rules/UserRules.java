@@ -180,7 +180,7 @@ final class UserRules {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        Optional<Instant> moment = Optional.of(context.now()).filter(any -> command.bounces());
+        Optional<Instant> moment = command.bounces() ? Optional.of(context.now()) : Optional.empty();
         Cause cause = command.bounces() ? Cause.MAIL_BOUNCED : Cause.MESSAGES_CHOSEN;
         return context.state()
                 .user(command.user())

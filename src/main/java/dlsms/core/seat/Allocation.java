@@ -98,7 +98,7 @@ public record Allocation(
 
     /** Returns the time after which nothing depends on the allocation. */
     public Instant end() {
-        return cancelled.filter(any -> !isDrawn()).map(Cancellation::time).orElse(period.end());
+        return cancelled.isPresent() && !isDrawn() ? cancelled.get().time() : period.end();
     }
 
     /** Returns why the place was removed from the allocation, or empty if it was not removed. */

@@ -215,16 +215,12 @@ public record Reservation(
      * here after its start, because users could otherwise renew their check-in deadline by moving in and out.
      */
     public Optional<Instant> heldForApprovalUntil() {
-        return party().approveBy().filter(any -> details.stay().start().isEmpty());
+        return details.stay().start().isEmpty() ? party().approveBy() : Optional.empty();
     }
 
     /** Returns the reservation as reports count it: if it was cancelled while in use, it was completed at that time. */
     public Reservation asUsed() {
-        return details.stay()
-                .givenBack()
-                .filter(any -> status == Status.CANCELLED && checkedIn.isPresent())
-                .map(this::endedAt)
-                .orElse(this);
+        return status == Status.CANCELLED && checkedIn.isPresent() ? details.stay().givenBack().map(this::endedAt).orElse(this) : this;
     }
 
     /** Returns a copy that ends early at {@code moment}, freeing the unused time. */

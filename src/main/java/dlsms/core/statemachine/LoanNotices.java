@@ -120,7 +120,7 @@ final class LoanNotices {
                     PLACE_LOST ->
                 Optional.of(Step.valueOf(changes.causes().getLast().name()));
             case PLACE_OFFERED -> Optional.of(changes.has(Cause.PLACE_LOST) ? Step.PLACE_REPLACED : Step.PLACE_OFFERED);
-            case PLACE_KEPT -> Optional.of(Step.PLACE_ACCEPTED).filter(any -> changes.has(Cause.PLACE_ACCEPTED));
+            case PLACE_KEPT -> changes.has(Cause.PLACE_ACCEPTED) ? Optional.of(Step.PLACE_ACCEPTED) : Optional.empty();
             case APPLICATION_LEFT ->
                 leaving(changes.first(), changes.last().leaving().orElseThrow());
             default -> Optional.empty();
@@ -151,12 +151,11 @@ final class LoanNotices {
         return switch (cause) {
             case LOAN_MADE, LOAN_EXTENDED -> Optional.of(Step.valueOf(cause.name()));
             case LOAN_ENDED -> Optional.of(isGivenBack(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
-            case LOAN_ENDS_SOON -> Optional.of(Step.LOAN_ENDS_SOON).filter(any -> !loan.isOver(entry.stamp()));
+            case LOAN_ENDS_SOON -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDS_SOON);
             case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
             // Changing a lock code doesn't involve the holder, so it causes no notice.
             case KEY_RETURNED, KEY_LOST ->
-                Optional.of(Step.valueOf(cause.name()))
-                        .filter(any -> !loan.key().isCode());
+                loan.key().isCode() ? Optional.empty() : Optional.of(Step.valueOf(cause.name()));
             case KEY_REMINDED -> Optional.of(Step.KEY_OVERDUE);
             default -> Optional.empty();
         };

@@ -55,9 +55,7 @@ public final class LogTail {
 
     private static Line line(LogEntry entry) {
         Instant stamp = Instant.EPOCH.plus(entry.stampMicros(), ChronoUnit.MICROS);
-        Optional<Request> request = Optional.of(entry)
-                .filter(any -> entry.kind() == LogEntry.Kind.COMMAND)
-                .map(any -> CommandCodec.decode(entry.command()));
+        Optional<Request> request = entry.kind() == LogEntry.Kind.COMMAND ? Optional.of(CommandCodec.decode(entry.command())) : Optional.empty();
         String text = request.map(CommandCodec::describe).orElseGet(() -> CommandCodec.describe(entry));
         return new Line(entry.index(), entry.term(), stamp, text, entry.chain(), request);
     }

@@ -242,13 +242,10 @@ public final class PersonalNotices {
                 .isPresent();
         Optional<PersonalNotice.Kind> kind = switch (changed.cause()) {
             case PASSWORD_SET ->
-                Optional.of(PersonalNotice.Kind.PASSWORD_SET)
-                        .filter(any -> !entry.actor().user().equals(after.id()));
+                entry.actor().user().equals(after.id()) ? Optional.empty() : Optional.of(PersonalNotice.Kind.PASSWORD_SET);
             case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
-            case USER_CHANGED, NO_SHOW_FORGIVEN ->
-                wasBlocked == after.standing().blocked()
-                        ? Optional.of(PersonalNotice.Kind.PAUSE_LIFTED).filter(any -> liftsSuspension(entry, changed))
-                        : Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
+            case USER_CHANGED, NO_SHOW_FORGIVEN -> { if (wasBlocked != after.standing().blocked()) { yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED); }
+yield liftsSuspension(entry, changed) ? Optional.of(PersonalNotice.Kind.PAUSE_LIFTED) : Optional.empty(); }
             default -> Optional.empty();
         };
         return kind.map(found -> new PersonalNotice(
@@ -258,7 +255,7 @@ public final class PersonalNotices {
                 entry.stamp(),
                 Optional.empty(),
                 Optional.empty(),
-                after.life().ends().filter(any -> found == PersonalNotice.Kind.ACCOUNT_ENDS),
+                found == PersonalNotice.Kind.ACCOUNT_ENDS ? after.life().ends() : Optional.empty(),
                 Optional.empty(),
                 entry.actor().reason(),
                 Optional.empty(),
@@ -283,25 +280,21 @@ public final class PersonalNotices {
             case TIME_ZONE_CHANGED -> Optional.of(PersonalNotice.Kind.CHANGED);
             case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
             case NO_SHOW_WITHDRAWN ->
-                Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN).filter(any -> !reservation.isContinued());
+                reservation.isContinued() ? Optional.empty() : Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN);
             case UNDONE ->
-                Optional.of(PersonalNotice.Kind.RESERVED)
-                        .filter(any -> byOthers && changed.before().isEmpty());
+                byOthers && changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
             case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
                 Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
             case GUEST_CONFIRMED ->
-                Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED).filter(any -> RoomNotices.completes(changed));
-            case RESERVED -> Optional.of(PersonalNotice.Kind.RESERVED).filter(any -> byOthers);
+                RoomNotices.completes(changed) ? Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED) : Optional.empty();
+            case RESERVED -> byOthers ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
             case PARTY_CHANGED ->
-                Optional.of(PersonalNotice.Kind.CHANGED).filter(any -> byOthers && changesPending(changed));
-            case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
-            case EXTENDED, SHORTENED, ENDED ->
-                Optional.of(reservation.status().blocks() ? PersonalNotice.Kind.CHANGED : PersonalNotice.Kind.CANCELLED)
-                        .filter(any -> byOthers);
+                byOthers && changesPending(changed) ? Optional.of(PersonalNotice.Kind.CHANGED) : Optional.empty();
+            case CANCELLED -> byOthers ? Optional.of(PersonalNotice.Kind.CANCELLED) : Optional.empty();
+            case EXTENDED, SHORTENED, ENDED -> { PersonalNotice.Kind kind = reservation.status().blocks() ? PersonalNotice.Kind.CHANGED : PersonalNotice.Kind.CANCELLED; yield byOthers ? Optional.of(kind) : Optional.empty(); }
             // A move produces two events. Use the new reservation's event, which has the new seat.
             case MOVED ->
-                Optional.of(PersonalNotice.Kind.MOVED)
-                        .filter(any -> byOthers && changed.before().isEmpty());
+                byOthers && changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.MOVED) : Optional.empty();
             default -> Optional.empty();
         };
     }
@@ -313,8 +306,8 @@ public final class PersonalNotices {
 
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
     private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
-        return changed.before()
-                .filter(any -> changed.cause() == Cause.OFFER_OVER)
+        if (changed.cause() != Cause.OFFER_OVER) { return Optional.empty(); }
+return changed.before()
                 .flatMap(before -> ((WaitlistEntry) before).offer())
                 .filter(offer -> !offer.until().isAfter(entry.stamp()))
                 .map(offer -> new PersonalNotice(
@@ -347,7 +340,7 @@ public final class PersonalNotices {
             case RESERVED -> Optional.of(PersonalNotice.Kind.OWN_RESERVED);
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
-            case PARTY_CHANGED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED).filter(any -> changesPending(changed));
+            case PARTY_CHANGED -> changesPending(changed) ? Optional.of(PersonalNotice.Kind.OWN_CHANGED) : Optional.empty();
             case CHECKED_IN, SAT_DOWN -> Optional.of(PersonalNotice.Kind.OWN_CHECKED_IN);
             // A check-out before the start cancels the reservation.
             case ENDED ->
@@ -357,8 +350,7 @@ public final class PersonalNotices {
                                 : PersonalNotice.Kind.OWN_CANCELLED);
             // The new reservation replaces the old reservation's calendar event.
             case MOVED, UNDONE ->
-                Optional.of(PersonalNotice.Kind.OWN_RESERVED)
-                        .filter(any -> changed.before().isEmpty());
+                changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.OWN_RESERVED) : Optional.empty();
             default -> Optional.empty();
         };
     }
@@ -370,9 +362,9 @@ public final class PersonalNotices {
     private static Optional<PersonalNotice> waitsOn(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         var before = (WaitlistEntry) changed.before().orElseThrow();
         var after = (WaitlistEntry) changed.record();
-        return before.offer()
-                .filter(offer -> (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN)
-                        && !endsWait(entry, after))
+        boolean losesOffer = before.offer().isPresent() && (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN);
+if (!losesOffer || endsWait(entry, after)) { return Optional.empty(); }
+return before.offer()
                 .map(offer -> new PersonalNotice(
                         id,
                         after.user(),

@@ -45,11 +45,8 @@ public final class LaterErasures {
         }
         return reading(dataDir, folder -> {
             AppliedState applied = AppliedRecords.read(folder);
-            return StoppedNode.cluster(folder)
-                    .filter(cluster -> cluster.getClusterId().equals(backup.cluster()))
-                    .filter(cluster ->
-                            applied.position().index() >= backup.base().index())
-                    .map(cluster -> new LaterErasures(applied.lastIds().user(), unerased(folder)));
+            boolean isSameCluster = StoppedNode.cluster(folder).filter(cluster -> cluster.getClusterId().equals(backup.cluster())).isPresent();
+return isSameCluster && applied.position().index() >= backup.base().index() ? Optional.of(new LaterErasures(applied.lastIds().user(), unerased(folder))) : Optional.empty();
         });
     }
 

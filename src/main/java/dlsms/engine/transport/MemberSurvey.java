@@ -73,7 +73,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
                 .build();
         try {
             Hello hello = helloWithRetries(channel, id);
-            return hello.clusterId().filter(any -> hello.knowsMembers()).map(theirs -> {
+            if (!hello.knowsMembers()) { return Optional.empty(); }
+return hello.clusterId().map(theirs -> {
                 boolean same = cluster.isEmpty() || cluster.get().equals(theirs);
                 return new Answer(hello.membership(), theirs, !same && succeeds(channel, id));
             });

@@ -282,13 +282,13 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     private static UserChange change(UpdateUserRequest request, Optional<Assignment> assignment) {
         return new UserChange(
-                Optional.of(request.getName()).filter(any -> request.hasName()),
+                request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                 role(request.getRole()),
                 NamedFieldCodec.read(ProfileField.values(), request),
                 NamedFieldCodec.flags(request),
                 request.getForgiveNoShows(),
                 assignment,
-                Optional.of(request.getStudentId()).filter(any -> request.hasStudentId()),
+                request.hasStudentId() ? Optional.of(request.getStudentId()) : Optional.empty(),
                 request.getUnlink());
     }
 
@@ -348,7 +348,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
         Role role = role(request.getRole()).orElse(Role.STUDENT);
         Optional<Assignment> assignment =
-                Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER)).filter(any -> request.hasStaffOf());
+                request.hasStaffOf() ? Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER)) : Optional.empty();
         Replies.send(
                 to,
                 incoming -> incoming.recentSignIn()

@@ -39,7 +39,7 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
 
     @Override
     public void updateAccountEnds(UpdateAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
-        Optional<Integer> months = Optional.of(request.getUnusedMonths()).filter(any -> request.hasUnusedMonths());
+        Optional<Integer> months = request.hasUnusedMonths() ? Optional.of(request.getUnusedMonths()) : Optional.empty();
         Replies.send(to, incoming -> ends.setUnusedMonths(incoming.call(""), months), AccountEndApi::overview);
     }
 

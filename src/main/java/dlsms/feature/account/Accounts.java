@@ -512,9 +512,8 @@ public final class Accounts {
 
     // Derives the salt from the request id, so that a retry with the same password produces the same hash.
     private Optional<byte[]> salt(Call call, String owner) {
-        return gateway.machine()
-                .cluster()
-                .filter(cluster -> !call.requestId().isEmpty())
+        if (call.requestId().isEmpty()) { return Optional.empty(); }
+return gateway.machine().cluster()
                 .map(cluster -> Passwords.salt(cluster.tokenSecret(), owner, call.requestId()));
     }
 }

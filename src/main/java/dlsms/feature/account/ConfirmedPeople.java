@@ -53,7 +53,7 @@ final class ConfirmedPeople {
      *     they are linked
      */
     CompletableFuture<Result<User>> account(Call call, CallOrigin from, Person reported, LinkedPeople.Proof proof) {
-        Person person = reported.assigned(reported.assignment().filter(any -> accounts.canAssign()));
+        Person person = reported.assigned(accounts.canAssign() ? reported.assignment() : Optional.empty());
         return Inputs.check(
                         Inputs.required(TextRule.STUDENT_ID, person.studentId()),
                         Inputs.required(TextRule.NAME, person.name()),
@@ -62,10 +62,7 @@ final class ConfirmedPeople {
                         person.identity().flatMap(each -> Inputs.required(TextRule.SUBJECT, each.subject())))
                 .then(fine -> refusalReason(person, Optional.empty())
                         .map(why -> refused(why, from))
-                        .orElseGet(() -> person.identity()
-                                .filter(any -> accounts.canLink())
-                                .map(identity -> linked.account(call, from, person, identity, proof))
-                                .orElseGet(() -> unlinked(call, from, person))));
+                        .orElseGet(() -> person.identity().isPresent() && accounts.canLink() ? linked.account(call, from, person, person.identity().get(), proof) : unlinked(call, from, person)));
     }
 
     /** Finds the account by student ID. Used below level 2, and if the university has no permanent identities. */
@@ -105,11 +102,11 @@ final class ConfirmedPeople {
 
     private CompletableFuture<Result<User>> updated(Call call, Person person, Optional<User> known) {
         // Below level 2, accounts have no email address.
-        Optional<String> email = newEmail(person, known).filter(any -> accounts.canLink());
+        Optional<String> email = accounts.canLink() ? newEmail(person, known) : Optional.empty();
         return role(call, person, known)
                 .thenCompose(result -> result.then(role -> {
                     // Keep the name of an existing account, because the library may have set it.
-                    var name = Optional.of(person.name()).filter(any -> known.isEmpty());
+                    Optional<String> name = known.isEmpty() ? Optional.of(person.name()) : Optional.empty();
                     boolean isUpToDate = known.filter(user ->
                                     role.filter(next -> next != user.role()).isEmpty()
                                             && person.group()
@@ -136,12 +133,8 @@ final class ConfirmedPeople {
 
     /** Returns the email address that the university reports, unless the account already has an address. */
     static Optional<String> newEmail(Person person, Optional<User> known) {
-        return person.email()
-                .filter(any -> known.filter(user -> !user.standing()
-                                .profile()
-                                .get(ProfileField.EMAIL)
-                                .isEmpty())
-                        .isEmpty());
+        boolean hasAddress = known.filter(user -> !user.standing().profile().get(ProfileField.EMAIL).isEmpty()).isPresent();
+return hasAddress ? Optional.empty() : person.email();
     }
 
     /** Returns the staff role that the university reports, unless the account has it already or has a password. */

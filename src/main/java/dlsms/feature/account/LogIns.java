@@ -321,8 +321,7 @@ public final class LogIns {
         if (accounts.isCode(user, code)) {
             return user.standing().code().map(stored -> new Redemption(user, stored.hash()));
         }
-        return Optional.of(new Redemption(user, SeatCommand.SetPassword.BY_EMAIL))
-                .filter(any -> mayResetByEmail(user) && accounts.isResetCode(user, code));
+        return mayResetByEmail(user) && accounts.isResetCode(user, code) ? Optional.of(new Redemption(user, SeatCommand.SetPassword.BY_EMAIL)) : Optional.empty();
     }
 
     // The password is checked first, so that a refused one doesn't use up a code from the app.

@@ -138,9 +138,7 @@ public final class SeatStays {
                         .flatMap(entry -> entry.previousSeat().stream())
                         .findFirst()
                         .map(history.seats()::get),
-                last.filter(any -> ending == Ending.MOVED)
-                        .flatMap(AuditEntry::seat)
-                        .map(history.seats()::get),
+                ending == Ending.MOVED ? last.flatMap(AuditEntry::seat).map(history.seats()::get) : Optional.empty(),
                 breaks(events, end));
     }
 

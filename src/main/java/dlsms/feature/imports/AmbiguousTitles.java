@@ -41,10 +41,8 @@ final class AmbiguousTitles {
     }
 
     private static Optional<String> unmappedTitle(SheetFile.Table table, Column column, Mapping mapping) {
-        return table.titles().keySet().stream()
-                .filter(title -> table.titles().get(title).equals(column.name()))
-                .findFirst()
-                .filter(any -> !mapping.columns().containsValue(column.name()));
+        if (mapping.columns().containsValue(column.name())) { return Optional.empty(); }
+return table.titles().keySet().stream().filter(title -> table.titles().get(title).equals(column.name())).findFirst();
     }
 
     /** Returns whether the "Status" of seats is about something else, such as being occupied. */

@@ -101,7 +101,7 @@ final class LoanTable {
         }
         Optional<String> leftOut = read.flatMap(each -> whyLeftOut(place, each));
         leftOut.ifPresent(why -> conflicts.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
-        recordChange(line, change, read.filter(any -> leftOut.isEmpty()));
+        recordChange(line, change, leftOut.isEmpty() ? read : Optional.empty());
     }
 
     private void recordChange(SheetFile.Line line, PlaceChange change, Optional<LoanCells.Found> loan) {
@@ -120,7 +120,7 @@ final class LoanTable {
                 stored.title(place) + (isNewPlace ? " (new place)" : ""),
                 isNew ? Map.of() : stored.fields(place, before),
                 stored.fields(change.after(), after));
-        after.filter(any -> !after.equals(before)).ifPresent(change.loans()::add);
+        if (!after.equals(before)) { after.ifPresent(change.loans()::add); }
     }
 
     private Optional<String> whyLeftOut(LoanPlace place, LoanCells.Found loan) {

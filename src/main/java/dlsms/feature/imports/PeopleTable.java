@@ -101,9 +101,8 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
     @Override
     public Optional<String> refusal(SheetFile.Table table) {
-        return table.ignored().stream()
-                .filter(title -> Stream.of(NAME, FIRST, LAST)
-                        .noneMatch(column -> table.columns().contains(column.name())))
+        if (Stream.of(NAME, FIRST, LAST).anyMatch(column -> table.columns().contains(column.name()))) { return Optional.empty(); }
+return table.ignored().stream()
                 .filter(title -> NAMES.matcher(title).find()
                         && !OTHER_NAMES.matcher(title).find())
                 .findFirst()

@@ -58,9 +58,7 @@ record PlaceHours(
                         .filter(old ->
                                 zone.stream().allMatch(named -> named.zone().equals(old.zone())))
                         .or(() -> zone),
-                before.filter(any -> week.isEmpty())
-                        .map(set -> set.hours().week())
-                        .orElseGet(this::openDays));
+                before.isPresent() && week.isEmpty() ? before.get().hours().week() : openDays());
     }
 
     /**

@@ -108,8 +108,7 @@ final class ReservationTable {
                 .map(Column::name)
                 .filter(name -> !table.columns().contains(name))
                 .toList();
-        return Optional.of("no column has the title '" + String.join("' or '", lacking) + "'")
-                .filter(any -> !lacking.isEmpty());
+        return lacking.isEmpty() ? Optional.empty() : Optional.of("no column has the title '" + String.join("' or '", lacking) + "'");
     }
 
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
@@ -137,10 +136,9 @@ final class ReservationTable {
         }
         // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
-        return slot(line, zone)
-                .map(slot -> status.filter(Status::blocks).isPresent() ? untilCheckOut(line, slot, zone) : slot)
-                .flatMap(slot -> status.map(given -> entry(line, user, seat.get(), zone, slot, given)))
-                .filter(any -> cells.problemCount() == problems);
+        Optional<ReservationRow> row = slot(line, zone).map(slot -> status.filter(Status::blocks).isPresent() ? untilCheckOut(line, slot, zone) : slot)
+                .flatMap(slot -> status.map(given -> entry(line, user, seat.get(), zone, slot, given)));
+return cells.problemCount() == problems ? row : Optional.empty();
     }
 
     /** Ties the rows of one booking. If they were imported apart, the later one would replace the earlier one. */
@@ -187,7 +185,7 @@ final class ReservationTable {
         boolean continued = cells.answer(line, CONTINUED).orElse(false);
         Optional<Instant> released = during(line, RELEASED, slot, zone);
         return new Extras(
-                partySize, continued && !status.isOpen(), released.filter(any -> !status.blocks()), proof(line));
+                partySize, continued && !status.isOpen(), status.blocks() ? Optional.empty() : released, proof(line));
     }
 
     private Optional<Integer> partySize(SheetFile.Line line) {
@@ -284,8 +282,7 @@ final class ReservationTable {
         if (slot.start().isBefore(Instant.EPOCH)) {
             return Optional.of("lies before 1970");
         }
-        return Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete")
-                .filter(any -> people.isEmpty() && slot.end().isAfter(now));
+        return people.isEmpty() && slot.end().isAfter(now) ? Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete") : Optional.empty();
     }
 
     private Optional<LocalDate> day(SheetFile.Line line) {

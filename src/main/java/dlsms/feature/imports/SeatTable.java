@@ -149,13 +149,12 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
 
     @Override
     public Optional<String> refusal(SheetFile.Table table) {
-        return Optional.of("a table of seats has at most " + ROWS_MAX + " rows")
-                .filter(any -> table.lines().size() > ROWS_MAX)
-                .or(() -> table.titles().keySet().stream()
+        if (table.lines().size() > ROWS_MAX) { return Optional.of("a table of seats has at most " + ROWS_MAX + " rows"); }
+return table.titles().keySet().stream()
                         .filter(MERGED_TITLE.asMatchPredicate())
                         .findFirst()
                         .map(any -> "the first resource has become part of the header row: import LibreBooking's file"
-                                + " without saving it in a spreadsheet"))
+                                + " without saving it in a spreadsheet")
                 .or(() -> Stream.of(BRANCH, AREA)
                         .map(Column::name)
                         .filter(name -> !table.columns().contains(name))
@@ -238,10 +237,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                 Optional.empty(),
                 texts(line, rows));
         return new SeatCommand.SeatRow(
-                Optional.of(number)
-                        .filter(any -> isNumber)
-                        .map(Integer::valueOf)
-                        .map(SeatId::new),
+                isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(),
                 branch,
                 area,
                 change);

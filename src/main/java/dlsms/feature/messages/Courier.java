@@ -152,7 +152,7 @@ public final class Courier implements AutoCloseable {
             // Start at the current entry: events from before messages were enabled are not sent.
             propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
         }
-        return fill.progress().filter(any -> fill.forPeople() < WAITING_MAX).map(known -> new Position(known, applied));
+        return fill.forPeople() < WAITING_MAX ? fill.progress().map(known -> new Position(known, applied)) : Optional.empty();
     }
 
     /**

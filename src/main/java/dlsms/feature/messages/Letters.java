@@ -54,11 +54,9 @@ final class Letters {
         if (message.channel() == MessageChannel.WEBHOOK) {
             return user.map(recipient -> addressed(message, recipient, message.notice()));
         }
-        var maker = new MessageMaker(state, Set.of(message.channel()));
-        return user.filter(recipient ->
-                        Addresses.targets(recipient, message.channel()).contains(message.target()))
-                .filter(recipient -> !isOvertaken(message.notice()))
-                .flatMap(recipient -> maker.now(message.notice()).map(notice -> addressed(message, recipient, notice)));
+        if (user.isEmpty() || !Addresses.targets(user.get(), message.channel()).contains(message.target()) || isOvertaken(message.notice())) { return Optional.empty(); }
+var maker = new MessageMaker(state, Set.of(message.channel()));
+return maker.now(message.notice()).map(notice -> addressed(message, user.get(), notice));
     }
 
     /**
@@ -115,8 +113,8 @@ final class Letters {
 
     /** Returns the branch in which the user waits for the notice's period. */
     private Optional<Scope> waitlistBranch(PersonalNotice notice) {
-        return notice.wanted()
-                .filter(any -> notice.branch().isEmpty())
+        if (!notice.branch().isEmpty()) { return Optional.empty(); }
+return notice.wanted()
                 .flatMap(wanted -> state.waitlistOf(notice.user()).stream()
                         .filter(entry -> entry.desired().equals(Optional.of(wanted.start())))
                         .findFirst())

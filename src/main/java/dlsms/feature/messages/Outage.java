@@ -31,7 +31,7 @@ final class Outage {
     /** Returns the current problem and the remaining delay, or empty if the server may be tried. */
     synchronized Optional<Later> now() {
         long left = untilNanos - nanoClock.getAsLong();
-        return last.filter(any -> left > 0).map(each -> new Later(each.problem(), Duration.ofNanos(left)));
+        return left > 0 ? last.map(each -> new Later(each.problem(), Duration.ofNanos(left))) : Optional.empty();
     }
 
     /** Records a failure that one message may have caused. Returns whether the server is the more likely cause. */

@@ -26,8 +26,8 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                 of(letter, false).filter(update -> update.event().isTentative());
             case OWN_DECLINED -> of(letter, true);
             case MEETING_MOVED, MEETING_CHANGED, MEETING_CONFIRMED ->
-                of(letter, false).filter(any -> mayBeInCalendar(notice));
-            case MEETING_CANCELLED -> of(letter, true).filter(any -> mayBeInCalendar(notice));
+                mayBeInCalendar(notice) ? of(letter, false) : Optional.empty();
+            case MEETING_CANCELLED -> mayBeInCalendar(notice) ? of(letter, true) : Optional.empty();
             case INVITED, MEETING_SOON, APPROVAL_REQUESTED, LOAN, REPORTED_EMPTY -> Optional.empty();
             case SEAT_FREE,
                     WAITS_ON,

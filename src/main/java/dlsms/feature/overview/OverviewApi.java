@@ -99,7 +99,8 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
 
     private static void addLabel(Overview.Builder message, Timetable seats, SeatId seat) {
         String key = String.valueOf(seat.value());
-        seats.seat(seat).filter(found -> !message.containsSeatLabels(key)).ifPresent(found -> {
+        if (message.containsSeatLabels(key)) { return; }
+seats.seat(seat).ifPresent(found -> {
             message.putSeatLabels(key, found.seat().label());
             if (found.seat().isRoom()) {
                 message.addGroupRoomIds(seat.value());

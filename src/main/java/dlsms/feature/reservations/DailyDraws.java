@@ -132,10 +132,7 @@ public final class DailyDraws {
         var times = new TreeSet<Instant>();
         for (Seat first : index.firstOfEachArea(seats).toList()) {
             Optional<Instant> time = book.drawTime(Scope.of(first), day);
-            time.filter(any -> place.has(first)).ifPresent(times::add);
-            if (time.isEmpty()) {
-                seats.andNot(index.areaOf(first));
-            }
+            if (time.isEmpty()) {seats.andNot(index.areaOf(first));} else if (place.has(first)) { times.add(time.get()); }
         }
         Instant now = gateway.now();
         Optional<Instant> next = Optional.ofNullable(times.higher(now));

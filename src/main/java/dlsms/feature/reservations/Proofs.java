@@ -78,7 +78,7 @@ public final class Proofs {
 
         /** Returns the proof that the caller's network address provides without a code, if any. */
         public Optional<Proof> byAddress(CallerAddress from) {
-            return Optional.of(Proof.NETWORK).filter(any -> Presence.of(rules) == Presence.NETWORK && has(from));
+            return Presence.of(rules) == Presence.NETWORK && has(from) ? Optional.of(Proof.NETWORK) : Optional.empty();
         }
 
         public boolean has(CallerAddress from) {

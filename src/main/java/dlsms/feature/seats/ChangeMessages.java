@@ -30,19 +30,19 @@ final class ChangeMessages {
 
     static PlaceDetails.Change change(UpdateBranchRequest request) {
         return new PlaceDetails.Change(
-                        Optional.of(request.getName()).filter(any -> request.hasName()),
+                        request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                         Optional.empty(),
-                        Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                        request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
                         Optional.empty())
                 .with(localNames(request, request.getNamesMap()));
     }
 
     static PlaceDetails.Change change(UpdateAreaRequest request) {
         return new PlaceDetails.Change(
-                        Optional.of(request.getName()).filter(any -> request.hasName()),
-                        Optional.of(request.getFloor()).filter(any -> request.hasFloor()),
-                        Optional.of(request.getContact()).filter(any -> request.hasContact()),
-                        Optional.of(PlanMessages.plan(request.getPlan())).filter(any -> request.hasPlan()))
+                        request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
+                        request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
+                        request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
+                        request.hasPlan() ? Optional.of(PlanMessages.plan(request.getPlan())) : Optional.empty())
                 .with(localNames(request, request.getNamesMap()));
     }
 
@@ -57,16 +57,16 @@ final class ChangeMessages {
     static Result<SeatChange> change(UpdateSeatRequest request) {
         return closing(request)
                 .map(closing -> new SeatChange(
-                        Optional.of(request.getLabel()).filter(any -> request.hasLabel()),
-                        Optional.of(request.getPower()).filter(any -> request.hasPower()),
-                        Optional.of(request.getMonitor()).filter(any -> request.hasMonitor()),
-                        Optional.of(request.getClosed()).filter(any -> request.hasClosed()),
+                        request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
+                        request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
+                        request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
+                        request.hasClosed() ? Optional.of(request.getClosed()) : Optional.empty(),
                         features(request),
                         NamedFieldCodec.quantities(request),
                         closing,
                         position(request.hasPosition(), request.getPosition()),
-                        Optional.of(request.getRetired()).filter(any -> request.hasRetired()),
-                        Optional.of(request.getArea()).filter(any -> request.hasArea()),
+                        request.hasRetired() ? Optional.of(request.getRetired()) : Optional.empty(),
+                        request.hasArea() ? Optional.of(request.getArea()) : Optional.empty(),
                         NamedFieldCodec.read(SeatText.values(), request)));
     }
 

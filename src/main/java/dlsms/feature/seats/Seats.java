@@ -163,7 +163,7 @@ public final class Seats {
         return gateway.machine()
                 .policy()
                 .refuses(window, state.calendars().at(place.orElse(typed)), now)
-                .or(() -> place.filter(known -> !actor.staff())
+                .or(() -> actor.staff() ? Optional.empty() : place
                         .flatMap(known ->
                                 BookingRuleChecks.refused(state, known, state.user(actor.user()), window, now)));
     }

@@ -40,9 +40,9 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
 
     private static PlaceDetails.Change change(UpdateLibraryRequest request) {
         return new PlaceDetails.Change(
-                Optional.of(request.getName()).filter(any -> request.hasName()),
+                request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                 Optional.empty(),
-                Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
                 Optional.empty(),
                 NamedFieldCodec.read(LibraryDetail.shown(), request),
                 Collections.emptySortedMap());

@@ -108,9 +108,8 @@ public final class ActionLinks {
         }
         long user = Long.parseLong(parts.group(2));
         long target = Long.parseLong(parts.group(3));
-        return Stream.of(Action.values())
-                .filter(action -> action.letter() == text.charAt(0))
-                .filter(action -> user <= Integer.MAX_VALUE && target <= Integer.MAX_VALUE)
+        if (user > Integer.MAX_VALUE || target > Integer.MAX_VALUE) { return Optional.empty(); }
+return Stream.of(Action.values()).filter(action -> action.letter() == text.charAt(0))
                 .findFirst()
                 .map(action -> new ActionLink(
                         action, new UserId((int) user), (int) target, moment(parts.group(4)), moment(parts.group(5))));

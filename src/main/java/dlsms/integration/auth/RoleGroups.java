@@ -23,10 +23,11 @@ public record RoleGroups(List<Group> groups) {
         /** Parses {@code ROLE=GROUP} or {@code ROLE@BRANCH=GROUP}. Returns empty for any other string. */
         public static Optional<Group> parse(String text) {
             String[] sides = text.strip().split("=", 2);
-            String[] key = sides[0].split("@", 2);
-            Optional<String> branch = Optional.of(key[key.length - 1].strip()).filter(any -> key.length == 2);
+            if (sides.length != 2 || sides[1].isBlank()) { return Optional.empty(); }
+String[] key = sides[0].split("@", 2);
+            Optional<String> branch = key.length == 2 ? Optional.of(key[1].strip()) : Optional.empty();
             return StaffRole.named(key[0].strip())
-                    .filter(role -> sides.length == 2 && !sides[1].isBlank())
+                    
                     .filter(role -> branch.isEmpty()
                             || role != StaffRole.ADMINISTRATOR && !branch.get().isEmpty())
                     .map(role -> new Group(role, branch, sides[1].strip()));
@@ -38,7 +39,8 @@ public record RoleGroups(List<Group> groups) {
      * groups are configured.
      */
     public Optional<Assignment> assignment(Predicate<Group> isMember) {
-        List<Group> own = groups.stream().filter(isMember).toList();
+        if (groups.isEmpty()) { return Optional.empty(); }
+List<Group> own = groups.stream().filter(isMember).toList();
         StaffRole role =
                 own.stream().map(Group::role).max(Comparator.naturalOrder()).orElse(StaffRole.MANAGER);
         List<Group> giving = own.stream().filter(group -> group.role() == role).toList();
@@ -48,6 +50,6 @@ public record RoleGroups(List<Group> groups) {
                                 .flatMap(group -> group.branch().stream())
                                 .toList(),
                         giving.stream().anyMatch(group -> group.branch().isEmpty())))
-                .filter(any -> !groups.isEmpty());
+                ;
     }
 }

@@ -152,7 +152,7 @@ public final class UniversityClaims {
     Person anybody(Optional<String> issuer, Map<String, Object> claims) throws Refused {
         String subject = first(claims, names.getOrDefault(SUBJECT, ""));
         return described(
-                issuer.filter(known -> !subject.isEmpty()).map(known -> new ExternalIdentity(known, subject)), claims);
+                subject.isEmpty() ? Optional.empty() : issuer.map(known -> new ExternalIdentity(known, subject)), claims);
     }
 
     private Person described(Optional<ExternalIdentity> identity, Map<String, Object> claims) throws Refused {

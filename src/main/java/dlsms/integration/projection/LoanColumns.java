@@ -93,19 +93,14 @@ final class LoanColumns {
      * could still cancel the draw.
      */
     private static Optional<Ticket> drawn(Application application) {
-        return Optional.of(application.ticket())
-                .filter(any -> application.status() != Application.Status.APPLIED
-                        && application.status() != Application.Status.LISTED)
-                .filter(any -> application
-                        .leaving()
-                        .filter(left -> left.afterRound() == 0)
-                        .isEmpty());
+        boolean isDrawn = application.status() != Application.Status.APPLIED && application.status() != Application.Status.LISTED && application.leaving().filter(left -> left.afterRound() == 0).isEmpty();
+return isDrawn ? Optional.of(application.ticket()) : Optional.empty();
     }
 
     private static String wishes(Ticket ticket) {
         return Stream.concat(
                         ticket.wishes().stream().map(String::valueOf),
-                        Stream.of("any").filter(any -> ticket.anyOther()))
+                        ticket.anyOther() ? Stream.of("any") : Stream.empty())
                 .collect(Collectors.joining(" "));
     }
 }

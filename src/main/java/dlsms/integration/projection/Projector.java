@@ -323,8 +323,7 @@ final class Projector implements AutoCloseable {
         boolean leads = state != ProjectionState.STANDBY;
         standing = new Situation(
                 state,
-                known.or(standing::position).filter(position -> leads),
-                standing.waitsSince().filter(since -> leads),
+                leads ? known.or(standing::position) : Optional.empty(), leads ? standing.waitsSince() : Optional.empty(),
                 failingSince,
                 problem);
     }

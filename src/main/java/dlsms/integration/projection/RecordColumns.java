@@ -265,9 +265,7 @@ final class RecordColumns {
                         LibraryDetail.TERMS_URL)
                 .map(detail -> new Column<PlaceDetails>(
                                 detail.field(),
-                                place -> Optional.ofNullable(place.library().get(detail))
-                                        .filter(any -> place.isAudited())
-                                        .map(Cells::text))
+                                place -> place.isAudited() ? Optional.ofNullable(place.library().get(detail)).map(Cells::text) : Optional.empty())
                         .auditedOnlyIf(PlaceDetails::isAudited));
         Stream<Column<PlaceDetails>> languages = Stream.of(
                 new Column<PlaceDetails>(

@@ -102,7 +102,7 @@ public final class DateCells {
         Optional<LocalDate> date(int yearElse, int monthElse) {
             try {
                 LocalDate date = LocalDate.of(year == 0 ? yearElse : year, month == 0 ? monthElse : month, day);
-                return Optional.of(date).filter(any -> weekday.isEmpty() || weekday.get() == date.getDayOfWeek());
+                return weekday.isEmpty() || weekday.get() == date.getDayOfWeek() ? Optional.of(date) : Optional.empty();
             } catch (DateTimeException e) {
                 return Optional.empty();
             }

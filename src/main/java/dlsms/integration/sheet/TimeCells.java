@@ -113,11 +113,10 @@ public final class TimeCells {
         if (one.isPresent() || !range.matches()) {
             return one.stream().toList();
         }
-        Optional<DayOfWeek> last = DayNames.weekday(range.group(2));
-        return DayNames.weekday(range.group(1)).filter(first -> last.isPresent()).stream()
-                .flatMap(first -> Stream.iterate(first, day -> day.plus(1))
-                        .limit(Math.floorMod(last.orElseThrow().getValue() - first.getValue(), 7) + 1L))
-                .toList();
+        Optional<DayOfWeek> first = DayNames.weekday(range.group(1));
+Optional<DayOfWeek> last = DayNames.weekday(range.group(2));
+if (first.isEmpty() || last.isEmpty()) { return List.of(); }
+return Stream.iterate(first.get(), day -> day.plus(1)).limit(Math.floorMod(last.get().getValue() - first.get().getValue(), 7) + 1L).toList();
     }
 
     /**

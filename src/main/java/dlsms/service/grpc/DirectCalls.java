@@ -235,7 +235,7 @@ public final class DirectCalls {
 
         @Override
         public void ready() {
-            listener.filter(begun -> !isOver).ifPresent(Listener::onReady);
+            if (!isOver) { listener.ifPresent(Listener::onReady); }
         }
 
         @Override

@@ -96,9 +96,7 @@ class LotProperties {
                     .takeWhile(wish -> wish != old)
                     .filter(free::contains)
                     .findFirst()
-                    .or(() -> free.stream()
-                            .filter(any -> old == Placement.NONE && ticket.anyOther())
-                            .findFirst());
+                    .or(() -> old == Placement.NONE && ticket.anyOther() ? free.stream().findFirst() : Optional.empty());
             if (better.isPresent()) {
                 places[at] = better.get();
                 free.remove(better.get());
@@ -119,10 +117,8 @@ class LotProperties {
                 .filter(ticket -> !ticket.anyOther())
                 .toList();
         int[] first = Placement.fill(withoutPlaces(tickets), places);
-        List<Claim> staying = IntStream.range(0, first.length)
-                .filter(any -> dice.nextInt(3) > 0)
-                .mapToObj(at -> new Claim(tickets.get(at), first[at]))
-                .toList();
+        List<Claim> staying = new ArrayList<>();
+for (int at = 0; at < first.length; at++) { if (dice.nextInt(3) > 0) { staying.add(new Claim(tickets.get(at), first[at])); } }
         var free = new ArrayList<>(places);
         free.removeAll(staying.stream().map(Claim::place).toList());
         assertThat(Placement.fill(staying, free))

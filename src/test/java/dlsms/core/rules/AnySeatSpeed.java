@@ -43,7 +43,7 @@ class AnySeatSpeed {
                         Optional.empty(),
                         Scope.of(last),
                         List.of(),
-                        Optional.of(last.id()).filter(any -> hasLastSeat));
+                        hasLastSeat ? Optional.of(last.id()) : Optional.empty());
                 var slot = new Slot(morning.start().plusSeconds(60L * dice.nextInt(120)), morning.end());
                 long begin = System.nanoTime();
                 Outcome outcome = new Student(library, new UserId(at + 1)).reservesAny(slot, area, Campus.anyIn(""));

@@ -135,13 +135,11 @@ public final class DailyDrawGenerator implements CommandGenerator {
     }
 
     private SeatPreference preference() {
-        return dice.nextInt(4) == 0
-                ? SeatPreference.of(seat())
-                : new SeatPreference(
-                        Optional.empty(),
-                        place(),
-                        dice.nextInt(4) == 0 ? List.of("power") : List.of(),
-                        Optional.of(seat()).filter(any -> dice.nextBoolean()));
+        if (dice.nextInt(4) == 0) { return SeatPreference.of(seat()); }
+Scope place = place();
+List<String> features = dice.nextInt(4) == 0 ? List.of("power") : List.of();
+SeatId near = seat();
+return new SeatPreference(Optional.empty(), place, features, dice.nextBoolean() ? Optional.of(near) : Optional.empty());
     }
 
     private Scope place() {

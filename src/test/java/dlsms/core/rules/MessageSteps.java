@@ -62,7 +62,7 @@ final class MessageSteps {
         return new SeatCommand.Subscribe(
                 new UserId(user),
                 "https://push.example/" + number % 12,
-                Optional.of(keys).filter(any -> number % 5 > 0));
+                number % 5 > 0 ? Optional.of(keys) : Optional.empty());
     }
 
     static QueuedMessage message(Instant now, int user, int number) {

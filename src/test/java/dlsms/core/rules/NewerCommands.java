@@ -68,7 +68,7 @@ final class NewerCommands {
             case ARRIVE -> new PresenceCommand.Arrive(user, place(step), time(step, now), recent(newest));
             case PASS_GATE -> new PresenceCommand.PassGate(user, passage(step, now), recent(newest));
             case REPORT_EMPTY ->
-                new PresenceCommand.ReportEmpty(seat, proof(step).filter(any -> step.length() % 4 != 0));
+                new PresenceCommand.ReportEmpty(seat, step.length() % 4 != 0 ? proof(step) : Optional.empty());
             case SEE_SCREEN -> new PresenceCommand.SeeScreen(place(step));
             case SUSPEND_PRESENCE -> new PresenceCommand.SuspendPresence(new Scope(branch(step), "Silent"));
             case CHANGE_PARTY -> new PartyCommand.ChangeParty(newest, party(step));
@@ -88,7 +88,7 @@ final class NewerCommands {
                         : new PrivacyCommand.EndSession(user, now.minus(Duration.ofHours(step.length() % 30)));
             case NOTE_EXPORT ->
                 new PrivacyCommand.NoteExport(
-                        Optional.of(user).filter(any -> step.length() % 3 > 0),
+                        step.length() % 3 > 0 ? Optional.of(user) : Optional.empty(),
                         step.length() % 6 == 0 ? "reservations" : "");
             case SET_TERMS ->
                 new PrivacyCommand.SetTerms(

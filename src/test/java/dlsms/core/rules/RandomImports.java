@@ -37,8 +37,8 @@ final class RandomImports {
         var extras = new ImportReservations.Extras(
                 random.nextInt(1, 3),
                 !status.isOpen() && random.nextInt(4) == 0,
-                Optional.of(slot.start()).filter(any -> !status.blocks() && random.nextBoolean()),
-                Optional.of(Proof.CODE).filter(any -> status == Status.COMPLETED && random.nextBoolean()));
+                !status.blocks() && random.nextBoolean() ? Optional.of(slot.start()) : Optional.empty(),
+                status == Status.COMPLETED && random.nextBoolean() ? Optional.of(Proof.CODE) : Optional.empty());
         return new ImportReservations.Row(
                 new UserId(random.nextInt(4)),
                 new SeatId(step.seat()),

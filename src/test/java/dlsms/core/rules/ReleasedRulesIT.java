@@ -260,7 +260,7 @@ class ReleasedRulesIT {
         if (command instanceof SeatCommand.RaiseLevel) {
             return level == Level.ZERO ? Optional.empty() : Optional.of(new SeatCommand.RaiseLevel(level, 0));
         }
-        return Optional.of(command).filter(any -> command.since().compareTo(level) <= 0);
+        return command.since().compareTo(level) <= 0 ? Optional.of(command) : Optional.empty();
     }
 
     private static void decideTheSame(RulesOfRelease today, RulesOfRelease then, Duration pause, Request request) {

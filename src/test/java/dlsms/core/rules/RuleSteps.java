@@ -91,8 +91,8 @@ final class RuleSteps {
                 .filter(topic -> topic == main || random.nextInt(12) == 0)
                 .forEach(drawn::add);
         LocalDate first = drawn.today.plusDays(random.nextInt(-1, 2));
-        Optional<RuleTerms.Days> days = Optional.of(new RuleTerms.Days(first, first.plusDays(random.nextInt(3))))
-                .filter(any -> random.nextInt(7) == 0);
+        var period = new RuleTerms.Days(first, first.plusDays(random.nextInt(3)));
+Optional<RuleTerms.Days> days = random.nextInt(7) == 0 ? Optional.of(period) : Optional.empty();
         var scope = new Scope(
                 random.nextInt(8) == 0 ? "" : NewerCommands.branch(step),
                 "",

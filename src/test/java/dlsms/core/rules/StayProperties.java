@@ -70,9 +70,7 @@ class StayProperties {
                 notice.replaces()
                         .ifPresent(old ->
                                 assertThat(all.get(old).status().isOpen()).isFalse());
-                notice.reservation()
-                        .filter(any -> !notice.kind().isOnlyForWebhooks())
-                        .ifPresent(each -> told.put(new Reader(notice.user(), each.stayId()), each));
+                if (!notice.kind().isOnlyForWebhooks()) { notice.reservation().ifPresent(each -> told.put(new Reader(notice.user(), each.stayId()), each)); }
             }
             var stays = new TreeMap<ReservationId, Reservation>();
             all.values().forEach(each -> stays.put(each.stayId(), each));

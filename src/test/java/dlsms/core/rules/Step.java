@@ -227,13 +227,13 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
             case TICK -> new SeatCommand.Tick();
             case SIT_DOWN -> new SeatCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
             case STEP_AWAY -> new SeatCommand.StepAway(newest);
-            case UNDO -> new SeatCommand.Undo(newest, Optional.of(Proof.CODE).filter(any -> from % 2 == 0));
+            case UNDO -> new SeatCommand.Undo(newest, from % 2 == 0 ? Optional.of(Proof.CODE) : Optional.empty());
             case END -> new SeatCommand.End(newest);
             case REPORT_PROBLEM ->
                 new SeatCommand.ReportProblem(
                         newest,
                         SeatProblem.Kind.values()[user & 1],
-                        Optional.of(Proof.CODE).filter(any -> from % 2 == 0));
+                        from % 2 == 0 ? Optional.of(Proof.CODE) : Optional.empty());
             default -> kind.weight == 0 ? NewerCommands.of(this, now, newest) : ofStaff(now);
         };
     }
@@ -266,7 +266,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 new SeatCommand.ImportSeats(List.of(
                         new SeatCommand.SeatRow(Optional.empty(), branch(), typed("Area 1"), change(now)),
                         new SeatCommand.SeatRow(
-                                Optional.of(new SeatId(seat)).filter(any -> length % 2 == 0),
+                                length % 2 == 0 ? Optional.of(new SeatId(seat)) : Optional.empty(),
                                 branch(),
                                 "Area 1",
                                 change(now))));
@@ -358,8 +358,8 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 "Person " + user,
                 UserChange.described(
                         Optional.empty(),
-                        Optional.of(Role.of(length % 4 == 1)).filter(any -> length % 2 == 1),
-                        Optional.of("doctoral").filter(any -> length % 5 == 0)),
+                        length % 2 == 1 ? Optional.of(Role.of(length % 4 == 1)) : Optional.empty(),
+                        length % 5 == 0 ? Optional.of("doctoral") : Optional.empty()),
                 length % 3 == 0 ? "hash" : "code " + from);
     }
 
@@ -367,8 +367,8 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         return UserChange.NONE
                 .with(
                         ProfileField.GROUP,
-                        Optional.of(length % 2 == 0 ? " doctoral" : "").filter(any -> from % 3 > 0))
-                .with(ProfileField.CARD, Optional.of("c" + from).filter(any -> from % 5 > 0))
+                        from % 3 > 0 ? Optional.of(length % 2 == 0 ? " doctoral" : "") : Optional.empty())
+                .with(ProfileField.CARD, from % 5 > 0 ? Optional.of("c" + from) : Optional.empty())
                 .texts();
     }
 

@@ -217,7 +217,7 @@ class ConfirmedPeopleTest {
         return access.guard()
                 .admit(
                         READS,
-                        key -> Optional.of("Bearer " + token).filter(any -> key.equals(CallGuard.AUTHORIZATION)),
+                        key -> key.equals(CallGuard.AUTHORIZATION) ? Optional.of("Bearer " + token) : Optional.empty(),
                         CallerAddress.UNKNOWN,
                         Optional.empty());
     }

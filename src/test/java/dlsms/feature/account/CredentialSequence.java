@@ -267,16 +267,14 @@ final class CredentialSequence implements AutoCloseable {
     /** Returns empty if the token doesn't open its account. */
     private Optional<String> permissions(Token token) {
         HttpResponse<String> response = holder(token).send("GET /v1/users/me", "");
-        return Optional.of(response)
-                .filter(any -> response.statusCode() == 200)
-                .map(found -> WebNode.json(found).get("permissions").toString());
+        return response.statusCode() == 200 ? Optional.of(WebNode.json(response).get("permissions").toString()) : Optional.empty();
     }
 
     private Optional<JsonObject> call(JsonCalls caller, String call, String body) {
         HttpResponse<String> response = caller.send(call, body);
         story.add(call + " " + body.replaceAll("'ey[^']+'", "…") + ": " + response.statusCode());
         assertThat(response.statusCode()).as(response.body()).isLessThan(500);
-        return Optional.of(response).filter(any -> response.statusCode() == 200).map(WebNode::json);
+        return response.statusCode() == 200 ? Optional.of(WebNode.json(response)) : Optional.empty();
     }
 
     private void check(boolean holds, String fault) {

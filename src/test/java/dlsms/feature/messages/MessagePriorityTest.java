@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.MessageCodec;
@@ -45,8 +46,7 @@ class MessagePriorityTest {
         var limit = new HourlyLimit(5_000, () -> 0);
 
         assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.URGENT)
-                        .map(priority -> IntStream.range(0, 5_200)
-                                .filter(any -> limit.take(priority).isZero())
+                        .map(priority -> Stream.generate(() -> limit.take(priority)).limit(5_200).filter(Duration::isZero)
                                 .count()))
                 .containsExactly(3_500L, 1_000L, 500L);
     }

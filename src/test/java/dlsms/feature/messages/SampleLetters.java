@@ -51,7 +51,7 @@ public final class SampleLetters {
                 notice.id().index() + "-1-mail",
                 notice,
                 reader(language),
-                Optional.of(place).filter(any -> isAboutSeat),
+                isAboutSeat ? Optional.of(place) : Optional.empty(),
                 LIBRARY,
                 List.of(new Letter.Link(
                         language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Accept seat",
@@ -100,8 +100,7 @@ public final class SampleLetters {
                 Reservation.Status.CONFIRMED,
                 NOW.minus(Duration.ofDays(1)),
                 Optional.empty(),
-                Optional.of(TIME.start().plus(Duration.ofMinutes(15)))
-                        .filter(any -> kind == PersonalNotice.Kind.REPORTED_EMPTY),
+                kind == PersonalNotice.Kind.REPORTED_EMPTY ? Optional.of(TIME.start().plus(Duration.ofMinutes(15))) : Optional.empty(),
                 ReservationDetails.USUAL);
         Optional<Instant> until = switch (kind) {
             case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));
@@ -109,19 +108,12 @@ public final class SampleLetters {
             case PAUSED, PAUSED_HERE, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
             default -> Optional.empty();
         };
-        return new PersonalNotice(
-                new NoticeId(number, 1),
-                new UserId(7),
-                kind,
-                NOW,
-                Optional.of(reservation).filter(any -> isReserved),
-                Optional.of(new SeatId(5)).filter(any -> isAboutSeat),
+        Optional<Slot> wanted = switch (kind) { case LENT_SEAT_CLOSED -> Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10)))); case CLOSED_THEN -> Optional.of(TIME); default -> Optional.empty(); };
+return new PersonalNotice(new NoticeId(number, 1), new UserId(7), kind, NOW, isReserved ? Optional.of(reservation) : Optional.empty(),
+                isAboutSeat ? Optional.of(new SeatId(5)) : Optional.empty(),
                 until,
-                Optional.of(NOW).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
-                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason,
-                kind == PersonalNotice.Kind.LENT_SEAT_CLOSED
-                        ? Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))))
-                        : Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN),
+                kind == PersonalNotice.Kind.SEAT_FREE ? Optional.of(NOW) : Optional.empty(),
+                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason, wanted,
                 Optional.empty());
     }
 }

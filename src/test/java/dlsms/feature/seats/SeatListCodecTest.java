@@ -102,7 +102,7 @@ class SeatListCodecTest {
         return bits == 0
                 ? Optional.empty()
                 : Optional.of(new SeatTimes(
-                        bits % 2 == 0, Optional.of(noon).filter(any -> bits > 4), taken, Optional.empty()));
+                        bits % 2 == 0, bits > 4 ? Optional.of(noon) : Optional.empty(), taken, Optional.empty()));
     }
 
     private void assertRoundTrip(SeatList list) {

@@ -57,7 +57,7 @@ class ActionLinksTest {
                 kind == PersonalNotice.Kind.SEAT_FREE ? Optional.empty() : Optional.of(reservation),
                 Optional.of(new SeatId(3)),
                 Optional.empty(),
-                Optional.of(NOON.minusSeconds(60)).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
+                kind == PersonalNotice.Kind.SEAT_FREE ? Optional.of(NOON.minusSeconds(60)) : Optional.empty(),
                 "",
                 Optional.empty(),
                 Optional.empty());

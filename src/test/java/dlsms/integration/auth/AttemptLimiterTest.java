@@ -1,5 +1,6 @@
 package dlsms.integration.auth;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.integration.auth.AttemptLimiter.Limit;
@@ -48,7 +49,7 @@ class AttemptLimiterTest {
 
     @Test
     void repeatedFailuresForAnAccountAreRefusedWithARetryTime() {
-        assertThat(IntStream.range(0, 50).filter(i -> fails("S1", ELSEWHERE)).count())
+        assertThat(Stream.generate(() -> fails("S1", ELSEWHERE)).limit(50).filter(failed -> failed).count())
                 .isEqualTo(Limit.LOGIN_FAILURES.atOnce());
         Refused refused = refused("S1", ELSEWHERE);
         assertThat(refused.limit()).isEqualTo(Limit.LOGIN_FAILURES);

@@ -69,7 +69,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
         }
 
         private ReservationDetails details(Reservation.Status status) {
-            Optional<Instant> givenBack = released.filter(any -> status == Reservation.Status.CANCELLED);
+            Optional<Instant> givenBack = status == Reservation.Status.CANCELLED ? released : Optional.empty();
             return ReservationDetails.USUAL
                     .with(new Party(people, List.of(), 0, Optional.empty(), Optional.empty(), false))
                     .with(new Stay(Optional.empty(), givenBack, Optional.empty(), continued && !status.isOpen()))
@@ -114,11 +114,11 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
                     status,
                     created,
                     checkedIn,
-                    extras.released().filter(any -> status == Reservation.Status.NO_SHOW),
+                    status == Reservation.Status.NO_SHOW ? extras.released() : Optional.empty(),
                     extras.details(status)
                             .withUncounted(true)
                             .withSource(sourceId.map(id ->
-                                    new ImportSource(id, Optional.of(slot.end()).filter(any -> status.isOpen())))));
+                                    new ImportSource(id, status.isOpen() ? Optional.of(slot.end()) : Optional.empty()))));
         }
 
         /** Returns whether both rows describe the same reservation. */

@@ -145,7 +145,7 @@ public record SeatChange(
                 quantities(before),
                 closing.map(next -> next.isRemoval() ? List.<SeatDetails.Closing>of() : List.of(next))
                         .orElse(before.closings()),
-                position.or(() -> before.position().filter(old -> stays)).filter(SeatDetails.Position::isOnPlan),
+                position.or(() -> stays ? before.position() : Optional.empty()).filter(SeatDetails.Position::isOnPlan),
                 isRetired(before),
                 texts(before),
                 before.lent(),

@@ -23,8 +23,7 @@ public final class Calendars {
     private Calendars(PlaceTable<OpeningHours> set) {
         this.set = set;
         set.all().forEach(each -> calendars.put(each.scope(), calendar(set.nearestFirst(each.scope()))));
-        this.everywhere = Optional.of(at(Scope.ALL))
-                .filter(any -> calendars.keySet().stream().allMatch(Scope.ALL::equals));
+        this.everywhere = calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
     }
 
     private static Calendar calendar(List<OpeningHours> near) {

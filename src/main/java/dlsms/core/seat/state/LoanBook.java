@@ -173,10 +173,7 @@ public final class LoanBook {
     private void schedule(Loan loan, KeptNames names) {
         Optional.ofNullable(loanChores.remove(loan.number())).ifPresent(chores::remove);
         boolean isKeyWatched = loan.key().isOut() && settings.watchesKeys;
-        Calendar calendar = place(loan.place())
-                .filter(any -> isKeyWatched)
-                .map(place -> settings.calendars.at(new Scope(place.branch(), "")))
-                .orElse(Calendar.ALWAYS);
+        Calendar calendar = isKeyWatched ? place(loan.place()).map(place -> settings.calendars.at(new Scope(place.branch(), ""))).orElse(Calendar.ALWAYS) : Calendar.ALWAYS;
         LoanChore.of(loan, names, isKeyWatched && next(loan).isPresent(), calendar)
                 .ifPresent(chore -> {
                     loanChores.put(loan.number(), chore);

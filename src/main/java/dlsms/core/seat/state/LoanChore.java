@@ -58,17 +58,14 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
             return Optional.of(new LoanChore(loan.end().minus(LoanLimits.ENDS_SOON), Kind.TELL_END, loan.number()));
         }
         LoanKey key = loan.key();
-        if (key.isOut()) {
-            Instant due = key.reminded().isEmpty()
+        if (key.isOut()) { if (!key.isToBring() || key.reminded().size() >= LoanLimits.KEY_REMINDERS_MAX) { return Optional.empty(); }
+Instant due = key.reminded().isEmpty()
                     ? loan.end().plus(FIRST_REMINDER)
-                    : key.reminded().getLast().plus(NEXT_REMINDER);
-            return Optional.of(new LoanChore(
-                            calendar.openFor(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()))
-                    .filter(any -> key.isToBring() && key.reminded().size() < LoanLimits.KEY_REMINDERS_MAX);
+                    : key.reminded().getLast().plus(NEXT_REMINDER); return Optional.of(new LoanChore(calendar.openFor(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()));
         }
         Instant settled = Collections.max(List.of(loan.end(), key.since()));
-        return Optional.of(anonymizeAt(settled, names)
-                .filter(any -> loan.owner().isPresent())
+        Optional<Instant> anonymizeAt = loan.owner().isPresent() ? anonymizeAt(settled, names) : Optional.empty();
+return Optional.of(anonymizeAt
                 .map(due -> new LoanChore(due, Kind.FORGET_HOLDER, loan.number()))
                 .orElseGet(() -> new LoanChore(settled.plus(LoanLimits.KEPT), Kind.DELETE_LOAN, loan.number())));
     }
@@ -77,9 +74,7 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
     static LoanChore of(Allocation allocation, Applications applications, KeptNames names) {
         int number = allocation.number();
         return beforeEnd(allocation, applications)
-                .or(() -> anonymizeAt(allocation.end(), names)
-                        .filter(any -> applications.named().findAny().isPresent())
-                        .map(due -> new LoanChore(due, Kind.FORGET_APPLICANTS, number)))
+                .or(() -> forgetApplicants(allocation, applications, names))
                 .orElseGet(() -> new LoanChore(allocation.end().plus(LoanLimits.KEPT), Kind.ARCHIVE, number));
     }
 
@@ -87,15 +82,13 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
         int number = allocation.number();
         DrawProgress draw = allocation.draw();
         if (allocation.cancelled().isPresent()) {
-            return Optional.of(new LoanChore(allocation.cancelled().get().time(), Kind.TELL_CANCELLED, number))
-                    .filter(any -> applications.count(Status.ACCEPTED, Status.LEFT) < applications.size());
+            return applications.count(Status.ACCEPTED, Status.LEFT) < applications.size() ? Optional.of(new LoanChore(allocation.cancelled().get().time(), Kind.TELL_CANCELLED, number)) : Optional.empty();
         }
         if (draw.freeze().isEmpty()) {
             return Optional.of(new LoanChore(allocation.terms().applyUntil(), Kind.FREEZE, number));
         }
         if (draw.drawn().isEmpty()) {
-            return Optional.of(new LoanChore(draw.freeze().get().time(), Kind.TELL_LIST, number))
-                    .filter(any -> applications.count(Status.APPLIED) > 0);
+            return applications.count(Status.APPLIED) > 0 ? Optional.of(new LoanChore(draw.freeze().get().time(), Kind.TELL_LIST, number)) : Optional.empty();
         }
         if (applications.count(Status.APPLIED, Status.LISTED) > 0) {
             return Optional.of(new LoanChore(draw.drawn().get().time(), Kind.TELL_WAITING, number));
@@ -107,7 +100,11 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
                 .map(due -> new LoanChore(due, Kind.END_OFFERS, number));
     }
 
-    /** Returns when the record must be anonymized, or empty if it is deleted before then. */
+    private static Optional<LoanChore> forgetApplicants(Allocation allocation, Applications applications, KeptNames names) {
+Optional<Instant> due = anonymizeAt(allocation.end(), names);
+return due.isPresent() && applications.named().findAny().isPresent() ? Optional.of(new LoanChore(due.get(), Kind.FORGET_APPLICANTS, allocation.number())) : Optional.empty(); }
+
+/** Returns when the record must be anonymized, or empty if it is deleted before then. */
     private static Optional<Instant> anonymizeAt(Instant end, KeptNames names) {
         return names.days() == 0 || names.days() >= LoanLimits.KEPT.toDays()
                 ? Optional.empty()
