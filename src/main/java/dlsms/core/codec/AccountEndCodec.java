@@ -1,8 +1,10 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.ReviewAccounts;
+import dlsms.wire.command.EndAccounts;
+import dlsms.wire.command.NoteUse;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.value.UserId;
-import dlsms.wire.command.AccountList;
 import dlsms.wire.command.Command;
 import java.util.List;
 
@@ -14,20 +16,16 @@ final class AccountEndCodec {
     static void put(Command.Builder target, AccountCommand command) {
         switch (command) {
             case AccountCommand.SetUnusedMonths(int months) -> target.setSetUnusedMonths(months);
-            case AccountCommand.NoteUse(List<UserId> users) -> target.setNoteUse(list(users));
+            case AccountCommand.NoteUse(List<UserId> users) -> target.setNoteUse(NoteUse.newBuilder().addAllUserIds(ids(users)));
             case AccountCommand.EndAccounts(List<UserId> users, int days) ->
-                target.setEndAccounts(list(users).setDays(days));
-            case AccountCommand.ReviewAccounts(List<UserId> users) -> target.setReviewAccounts(list(users));
+                target.setEndAccounts(EndAccounts.newBuilder().addAllUserIds(ids(users)).setDays(days));
+            case AccountCommand.ReviewAccounts(List<UserId> users) -> target.setReviewAccounts(ReviewAccounts.newBuilder().addAllUserIds(ids(users)));
         }
     }
 
-    private static AccountList.Builder list(List<UserId> users) {
-        return AccountList.newBuilder()
-                .addAllUserIds(users.stream().map(UserId::value).toList());
-    }
+    private static List<Integer> ids(List<UserId> users) { return users.stream().map(UserId::value).toList(); }
 
-    static List<UserId> users(AccountList list) {
-        return list.getUserIdsList().stream().map(UserId::new).toList();
+static List<UserId> users(List<Integer> ids) { return ids.stream().map(UserId::new).toList();
     }
 
     static String describe(AccountCommand command) {

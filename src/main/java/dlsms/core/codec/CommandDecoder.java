@@ -68,10 +68,10 @@ final class CommandDecoder {
             body(BodyCase.CHANGE_END, command -> ReservationCodec.decode(command.getChangeEnd())),
             body(BodyCase.END_SEAT_REPORT, command -> SeatCodec.decode(command.getEndSeatReport())),
             body(BodyCase.REPORT_PROBLEM, command -> ReservationCodec.decode(command.getReportProblem())),
-            body(BodyCase.UNDO, command -> ReservationCodec.decodeUndo(command.getUndo())),
+            body(BodyCase.UNDO, command -> ReservationCodec.decode(command.getUndo())),
             body(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),
             body(BodyCase.RESERVE_ANY, command -> WishCodec.decode(command.getReserveAny())),
-            body(BodyCase.ENTER_DRAW, command -> WishCodec.decodeEnter(command.getEnterDraw())),
+            body(BodyCase.ENTER_DRAW, command -> WishCodec.decode(command.getEnterDraw())),
             body(BodyCase.LEAVE_DRAW, command -> new DrawCommand.LeaveDraw(command.getLeaveDraw())),
             body(BodyCase.SERVE_DRAW, command -> new DrawCommand.ServeDraw(command.getServeDraw())),
             body(BodyCase.RESERVE_SEVERAL, command -> ReservationCodec.decode(command.getReserveSeveral())),
@@ -152,7 +152,7 @@ final class CommandDecoder {
             body(
                     BodyCase.RENEW_CALENDAR,
                     command -> new PrivacyCommand.RenewCalendar(
-                            AccountEndCodec.users(command.getRenewCalendar()).getFirst())),
+                            AccountEndCodec.users(command.getRenewCalendar().getUserIdsList()).getFirst())),
             body(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
             body(BodyCase.ISSUE_KEY, command -> CredentialCodec.decode(command.getIssueKey())),
             body(BodyCase.ADD_SECOND_FACTOR, command -> CredentialCodec.decodeAdd(command.getAddSecondFactor())),
@@ -166,18 +166,18 @@ final class CommandDecoder {
             body(
                     BodyCase.NOTE_EXPORT,
                     command -> new PrivacyCommand.NoteExport(
-                            AccountEndCodec.users(command.getNoteExport()).stream()
+                            AccountEndCodec.users(command.getNoteExport().getUserIdsList()).stream()
                                     .findFirst(),
                             command.getNoteExport().getTable())),
-            body(BodyCase.NOTE_USE, command -> new AccountCommand.NoteUse(AccountEndCodec.users(command.getNoteUse()))),
+            body(BodyCase.NOTE_USE, command -> new AccountCommand.NoteUse(AccountEndCodec.users(command.getNoteUse().getUserIdsList()))),
             body(
                     BodyCase.END_ACCOUNTS,
                     command -> new AccountCommand.EndAccounts(
-                            AccountEndCodec.users(command.getEndAccounts()),
+                            AccountEndCodec.users(command.getEndAccounts().getUserIdsList()),
                             command.getEndAccounts().getDays())),
             body(
                     BodyCase.REVIEW_ACCOUNTS,
-                    command -> new AccountCommand.ReviewAccounts(AccountEndCodec.users(command.getReviewAccounts()))),
+                    command -> new AccountCommand.ReviewAccounts(AccountEndCodec.users(command.getReviewAccounts().getUserIdsList()))),
             body(BodyCase.BODY_NOT_SET, CommandDecoder::refuse)));
 
     private CommandDecoder() {}

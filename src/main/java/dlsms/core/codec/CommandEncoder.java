@@ -1,5 +1,10 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.RemoveWebhook;
+import dlsms.wire.command.SignOut;
+import dlsms.wire.command.EraseUser;
+import dlsms.wire.command.End;
+import dlsms.wire.command.StepAway;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Webhook;
@@ -77,19 +82,19 @@ final class CommandEncoder {
                 target.setSetTimeBack(SetTimeBack.newBuilder().setNow(Micros.of(now)));
             case SeatCommand.SitDown sitDown -> target.setSitDown(ReservationCodec.encode(sitDown));
             case SeatCommand.StepAway(ReservationId id) ->
-                target.setStepAway(Cancel.newBuilder().setReservationId(id.value()));
+                target.setStepAway(StepAway.newBuilder().setReservationId(id.value()));
             case SeatCommand.End(ReservationId id) ->
-                target.setEnd(Cancel.newBuilder().setReservationId(id.value()));
+                target.setEnd(End.newBuilder().setReservationId(id.value()));
             case SeatCommand.ChangeSeat change -> target.setChangeSeat(SeatCodec.encode(change));
             case SeatCommand.ImportSeats seats -> target.setImportSeats(SeatCodec.encode(seats));
             case SeatCommand.EraseUser(UserId user) ->
-                target.setEraseUser(SetPassword.newBuilder().setUserId(user.value()));
+                target.setEraseUser(EraseUser.newBuilder().setUserId(user.value()));
             case SeatCommand.LinkPerson link -> target.setLinkPerson(UserCodec.encode(link));
             case MessagingCommand.QueueMessages queue -> target.setQueueMessages(MessageCodec.encode(queue));
             case MessagingCommand.SettleMessages settle -> target.setSettleMessages(MessageCodec.encode(settle));
             case MessagingCommand.SetWebhook(Webhook webhook) -> target.setSetWebhook(MessageCodec.encode(webhook));
             case MessagingCommand.RemoveWebhook(String name) ->
-                target.setRemoveWebhook(WebhookRecord.newBuilder().setName(name));
+                target.setRemoveWebhook(RemoveWebhook.newBuilder().setName(name));
             case NamesCommand names -> NamesCodec.put(target, names);
             case SeatCommand.ChooseMessages choose -> target.setChooseMessages(UserCodec.encode(choose));
             case SeatCommand.MarkAddress mark -> target.setMarkAddress(UserCodec.encode(mark));
@@ -104,7 +109,7 @@ final class CommandEncoder {
             case DrawCommand draw -> WishCodec.put(target, draw);
             case LendingCommand lending -> target.setLending(LendingCodec.encode(lending));
             case SeatCommand.SignOut(UserId user) ->
-                target.setSignOut(SetPassword.newBuilder().setUserId(user.value()));
+                target.setSignOut(SignOut.newBuilder().setUserId(user.value()));
             case SeatCommand.SetCode code -> target.setSetCode(UserCodec.encode(code));
             case SeatCommand.ImportUsers users -> target.setImportUsers(UserCodec.encode(users));
             case SeatCommand.SetPassword(UserId user, String hash, String proof) ->

@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.KeepNames;
 import java.util.Optional;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.NamesEvent;
@@ -31,7 +32,7 @@ public final class NamesCodec {
     static void put(Command.Builder target, NamesCommand command) {
         switch (command) {
             case NamesCommand.KeepNames(int days) ->
-                target.setKeepNames(SetRetention.newBuilder().setDays(days));
+                target.setKeepNames(KeepNames.newBuilder().setDays(days));
             case NamesCommand.DropNames drop -> {
                 DropNames.Builder encoded = encode(drop.before(), drop.reservations(), drop.waitlist());
                 drop.users().forEach(user -> encoded.addUserIds(user.value()));

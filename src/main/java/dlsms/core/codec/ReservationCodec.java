@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.Undo;
 import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
@@ -223,14 +224,13 @@ public final class ReservationCodec {
                 PresenceCodec.proof(command.getProof()));
     }
 
-    static CheckIn encode(SeatCommand.Undo command) {
-        return CheckIn.newBuilder()
+    static Undo encode(SeatCommand.Undo command) { return Undo.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setProof(PresenceCodec.encode(command.proof()))
                 .build();
     }
 
-    static SeatCommand decodeUndo(CheckIn command) {
+    static SeatCommand decode(Undo command) {
         return new SeatCommand.Undo(
                 new ReservationId(command.getReservationId()), PresenceCodec.proof(command.getProof()));
     }

@@ -1,5 +1,7 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.NoteExport;
+import dlsms.wire.command.RenewCalendar;
 import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.AccountStanding;
@@ -18,7 +20,6 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.AcceptTranslatedTerms;
-import dlsms.wire.command.AccountList;
 import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
 import dlsms.wire.command.ChooseMessages;
@@ -326,7 +327,7 @@ public final class UserCodec {
                                 .setVersion(version)
                                 .setLanguage(language));
             case PrivacyCommand.RenewCalendar(UserId user) ->
-                target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
+                target.setRenewCalendar(RenewCalendar.newBuilder().addUserIds(user.value()));
             case PrivacyCommand.EndSession end -> {
                 var encoded =
                         EndSession.newBuilder().setUserId(end.user().value()).setSignIn(Micros.of(end.signIn()));
@@ -334,7 +335,7 @@ public final class UserCodec {
                 yield target.setEndSession(encoded);
             }
             case PrivacyCommand.NoteExport(Optional<UserId> user, String table) ->
-                target.setNoteExport(AccountList.newBuilder()
+                target.setNoteExport(NoteExport.newBuilder()
                         .setTable(table)
                         .addAllUserIds(user.map(UserId::value).stream().toList()));
         };

@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import dlsms.wire.command.EnterDraw;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawResult;
@@ -39,7 +40,7 @@ final class WishCodec {
     static void put(Command.Builder target, DrawCommand command) {
         switch (command) {
             case DrawCommand.EnterDraw(SeatWish wish, List<DayOfWeek> weekdays) ->
-                target.setEnterDraw(entry(wish, weekdays));
+                target.setEnterDraw(EnterDraw.newBuilder().setWish(encode(wish)).addAllWeekdays(numbers(weekdays)));
             case DrawCommand.LeaveDraw(int entry) -> target.setLeaveDraw(entry);
             case DrawCommand.ServeDraw(long seed) -> target.setServeDraw(seed);
         }
@@ -49,13 +50,10 @@ final class WishCodec {
         return new SeatCommand.ReserveAny(decode(command.getWish()), command.getTogether(), command.getOrWait());
     }
 
-    static SeatCommand decodeEnter(StoredDrawEntry command) {
-        DrawEntry entry = decode(command);
-        return new DrawCommand.EnterDraw(entry.wish(), entry.weekdays());
-    }
+    static SeatCommand decode(EnterDraw command) { return new DrawCommand.EnterDraw(decode(command.getWish()), weekdays(command.getWeekdaysList())); }
 
     static StoredDrawEntry encode(DrawEntry entry) {
-        var record = entry(entry.wish(), entry.weekdays());
+        var record = StoredDrawEntry.newBuilder().setWish(encode(entry.wish())).addAllWeekdays(numbers(entry.weekdays()));
         entry.requested()
                 .map(times -> ValueCodec.encode(times.in(ZoneOffsets.UTC)))
                 .ifPresent(record::setRequested);
@@ -68,11 +66,9 @@ final class WishCodec {
                 .build();
     }
 
-    private static StoredDrawEntry.Builder entry(SeatWish wish, List<DayOfWeek> weekdays) {
-        var record = StoredDrawEntry.newBuilder().setWish(encode(wish));
-        weekdays.forEach(day -> record.addWeekdays(day.getValue()));
-        return record;
-    }
+    private static List<Integer> numbers(List<DayOfWeek> weekdays) { return weekdays.stream().map(DayOfWeek::getValue).toList(); }
+
+private static List<DayOfWeek> weekdays(List<Integer> numbers) { return numbers.stream().map(DayOfWeek::of).toList(); }
 
     static DrawEntry decode(StoredDrawEntry record) {
         return new DrawEntry(
@@ -80,7 +76,7 @@ final class WishCodec {
                 decode(record.getWish()),
                 new Scope(record.getBranch(), record.getArea()),
                 LocalDate.ofEpochDay(record.getEpochDay()),
-                record.getWeekdaysList().stream().map(DayOfWeek::of).toList(),
+                weekdays(record.getWeekdaysList()),
                 LocalDate.ofEpochDay(record.getLastEpochDay()),
                 unlessZero(record.getStoppedBy()).map(ReservationId::new),
                 record.hasRequested()
