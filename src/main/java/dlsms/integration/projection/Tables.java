@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the tables, or migrates those of an earlier release. */
+/** Creates the tables and views, or migrates those of an earlier release. */
 final class Tables implements AutoCloseable {
 
     static final List<String> MIGRATIONS = List.of("classpath:dlsms/projection");
@@ -39,21 +40,22 @@ final class Tables implements AutoCloseable {
 
     /** Runs pending migrations. Not thread-safe. Nodes that migrate at the same time wait for each other. */
     void update() {
-        int pending = flyway(quickConnections).info().pending().length;
-        if (pending == 0) {
+        MigrationInfo[] pending = flyway(quickConnections).load().info().pending();
+        if (pending.length == 0) {
             return;
         }
-        LOG.info("event=projection-tables-updating migrations={}", pending);
+        LOG.info("event=projection-tables-updating migrations={}", pending.length);
         try (HikariDataSource connections = migrationPool.get()) {
             working = connections;
             if (!closed) {
-                flyway(connections).migrate();
+                var views = new Views(pending[pending.length - 1].getVersion());
+flyway(connections).callbacks(views).load().migrate();
             }
         }
-        LOG.info("event=projection-tables-updated migrations={}", pending);
+        LOG.info("event=projection-tables-updated migrations={}", pending.length);
     }
 
-    private Flyway flyway(DataSource connections) {
+    private FluentConfiguration flyway(DataSource connections) {
         FluentConfiguration configuration = Flyway.configure()
                 .dataSource(connections)
                 .defaultSchema("projection")
@@ -64,7 +66,7 @@ final class Tables implements AutoCloseable {
         configuration
                 .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
                 .setTransactionalLock(false);
-        return configuration.load();
+        return configuration;
     }
 
     /** Aborts a running migration. Thread-safe. */

@@ -1,6 +1,5 @@
--- Flyway runs this in the transaction of each migration. GRANT ... ON ALL TABLES covers only existing views, so this
--- script extends it: a role that may read all of our other views gets those on which nothing was ever granted or
--- revoked.
+-- Runs after views.sql, in the same transaction. GRANT ... ON ALL TABLES covers only existing views, so this script
+-- extends it: a role that may read all of our other views gets those on which nothing was ever granted or revoked.
 DO $$
 DECLARE
     missing record;

@@ -73,7 +73,6 @@ class ReaderGrantsTest {
                 .dataSource("jdbc:postgresql://localhost:" + fresh.port() + "/" + fresh.name(), fresh.name(), "")
                 .defaultSchema("projection")
                 .locations(Tables.MIGRATIONS.getFirst())
-                .skipDefaultCallbacks(true)
                 .target(version)
                 .load()
                 .migrate();

@@ -1,0 +1,65 @@
+package dlsms.integration.projection;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+
+/**
+ * Creates or replaces the views in the transaction of this release's newest migration. A node never applies a migration
+ * to the database of a later release, so it never replaces that release's views.
+ *
+ * <p>A repeatable migration would not do: an older node would apply its own version again, and release 0.1 refuses a
+ * database with a repeatable migration that it doesn't know.
+ */
+final class Views implements Callback {
+
+    private final MigrationVersion newestMigration;
+
+    Views(MigrationVersion newestMigration) {
+        this.newestMigration = newestMigration;
+    }
+
+    @Override
+    public boolean supports(Event event, Context context) {
+        return event == Event.AFTER_EACH_MIGRATE;
+    }
+
+    @Override
+    public boolean canHandleInTransaction(Event event, Context context) {
+        return true;
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+        if (!newestMigration.equals(context.getMigrationInfo().getVersion())) {
+            return;
+        }
+        try (Statement statement = context.getConnection().createStatement()) {
+            statement.execute(script("views.sql"));
+            statement.execute(script("grants.sql"));
+        } catch (SQLException e) {
+            throw new FlywayException("the views can't be updated: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String getCallbackName() {
+        return "views";
+    }
+
+    private static String script(String name) {
+        try (InputStream text = Views.class.getResourceAsStream(name)) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + " can't be read", e);
+        }
+    }
+}
