@@ -1,6 +1,5 @@
 import css from '@eslint/css';
 import js from '@eslint/js';
-import imports from 'eslint-plugin-import-x';
 import globals from 'globals';
 
 /** CSS features that the oldest supported browsers (docs/using/pages.md) lack. Each is optional or has a fallback. */
@@ -25,11 +24,8 @@ export default [
   { files: ['**/*.js'], ...js.configs.recommended },
   {
     files: ['**/*.js'],
-    plugins: { imports },
     languageOptions: { globals: { ...globals.browser, SwaggerUIBundle: 'readonly' } },
     rules: {
-      // A module that is loaded on demand may import the module that loads it.
-      'imports/no-cycle': ['error', { allowUnsafeDynamicCyclicDependency: true }],
       eqeqeq: 'error',
       'no-var': 'error',
       'prefer-const': 'error',

@@ -69,8 +69,6 @@ async function awaitServer() {
   } while (document.hidden || !(await send('/v1/library', { credentials: 'omit' }, slowReadMillisMax)).status);
 }
 
-const incomplete = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];
-
 const attempts = 3;
 
 /** How long a persistent write is retried. It covers the election of a new leader under load. */
@@ -123,10 +121,19 @@ const writeMillisMax = 12_000;
 /** The minimum upload speed that the write timeout allows for, in bytes per millisecond. */
 const bytesOfMilli = 10;
 
+/** @typedef {(error: Problem, path: string, what: NonNullable<Parameters<typeof ask>[1]>) => Promise<any>} Recovery */
+
+/** @type {Recovery} */
+let recover = (error) => Promise.reject(error);
+
+/** Sets the function that gets each failed write, and returns a response for it or throws. @param {Recovery} handler */
+export function onFailedWrite(handler) {
+  recover = handler;
+}
+
 /**
  * Sends a request and retries if there is no response. A retried write keeps its idempotency key, so the API executes
- * it only once. If a write needs the terms of use, a second factor or a recent sign-in, the user is asked for that, and
- * it is sent again.
+ * it only once. A write that fails goes to the handler of {@link onFailedWrite}.
  * @param {string} path
  * @param {object} [what]
  * @param {string} [what.verb]
@@ -175,17 +182,7 @@ export function ask(path, what = {}) {
         unanswered = { action, request: sent, until: Date.now() + unansweredMillisMax };
       }
       throw error;
-    })).catch(async (error) => {
-    const terms = error.reason === 'TERMS_NOT_ACCEPTED' && await import('./terms.js').catch(() => {});
-    if (terms && await terms.askToAccept(token)) {
-      return ask(path, what);
-    }
-    const credentials = incomplete.includes(error.reason) && await import('./credentials.js').catch(() => {});
-    if (credentials) {
-      return credentials.complete(error, path, what);
-    }
-    throw error;
-  });
+    })).catch((error) => recover(error, path, what));
 }
 
 /**

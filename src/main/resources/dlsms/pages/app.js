@@ -1,6 +1,7 @@
 /** Entry point of the student pages: finding a seat, reserving it, checking in and checking out. */
 
 import { Problem } from './api.js';
+import './prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
 import { comeBack } from './session.js';

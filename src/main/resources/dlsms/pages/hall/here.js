@@ -4,6 +4,7 @@
  */
 
 import { ask, Problem } from '../api.js';
+import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { day, libraryNow, time } from '../times.js';
 import { say } from '../words.js';

@@ -4,6 +4,7 @@
  */
 
 import { ask, Problem } from '../api.js';
+import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { languageButtons } from '../library.js';
 import { sentence } from '../refusals.js';

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
+import '../prompts.js';
 import { loadLibrary } from '../library.js';
 import { comeBack, leaveUniversity, mayHaveSession } from '../session.js';
 import { signIn } from './account/sign-in.js';

@@ -15,8 +15,8 @@ import { fromNow, rulesThen } from './reservations/wish.js';
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
-/** @typedef {import('./reservations/party.js').People} People */
-/** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
+/** @typedef {import('./page.js').People} People */
+/** @typedef {import('./page.js').Wanted} Wanted */
 /** @typedef {{start_time: Date, end_time: Date, preferences: object[], together: number}} AnySeats */
 
 /** @param {string} path @param {object} [body] */

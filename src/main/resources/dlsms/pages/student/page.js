@@ -12,6 +12,9 @@ import { date, time } from '../times.js';
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 /** @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules */
 /** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../room.js').Plan}} Area */
+/** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
+/** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
+/** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
 /** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here' | 'loans'} Tab */
 
 const usualMinutes = 120;
@@ -91,7 +94,7 @@ export const page = {
   waiting: [],
   /** @type {Notice[]} */
   told: [],
-  /** @type {import('./overview.js').Overview | undefined} the latest response with the user's data */
+  /** @type {Overview | undefined} the latest response with the user's data */
   overview: undefined,
   /** Counts the reloads that no action of the user caused. Data outside the overview is reloaded when it changes. */
   refreshes: 0,

@@ -16,7 +16,7 @@ import { numberEntry } from './number-entry.js';
 import { form, select } from '../parts.js';
 import { loaded } from '../view-state.js';
 
-/** @typedef {import('./allocations.js').Allocation} Allocation */
+/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./application.js').Application} Application */
 
 const everyMillis = 15_000;
@@ -81,7 +81,7 @@ setInterval(() => {
   return isShown && beforeDraw.includes(state.allocation?.stage ?? '') && glance(read);
 }, everyMillis);
 
-/** @type {import('./lending.js').Part} */
+/** @type {import('./part.js').Part} */
 export const allocationPage = {
   arrive(detail) {
     Object.assign(state, { id: Number(detail), allocation: undefined });

@@ -16,7 +16,7 @@ import { loaded } from '../view-state.js';
  */
 let known = [];
 
-/** @type {import('./lending.js').Part} */
+/** @type {import('./part.js').Part} */
 export const allocations = {
   read: async () => { known = (await ask('/v1/allocations')).allocations; },
   buttons: () => html`<a class="button" href="#loans/announce">${say('lending.announce')}</a>`,

@@ -8,6 +8,7 @@ import { branchPlaces } from './lend.js';
 import { inGroups } from './loan-parts.js';
 import { box } from '../parts.js';
 
+/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./loan-parts.js').Place} Place */
 /** @typedef {import('./loan-parts.js').Group} Group */
 /** @typedef {{first_day: string, last_day: string}} Term */
@@ -39,7 +40,7 @@ export function forgetPlaces() {
 
 export async function loadPlaces() {
   const { branch } = desk;
-  /** @type {[Place[], import('./loan.js').Loan[], {allocations: import('./allocations.js').Allocation[]}]} */
+  /** @type {[Place[], import('./loan.js').Loan[], {allocations: Allocation[]}]} */
   const [places, loans, { allocations }] = await Promise.all([
     branchPlaces(), all(`${path(branch)}/loans?page_size=2000`, 'loans'), ask('/v1/allocations')]);
   if (branch === desk.branch) {

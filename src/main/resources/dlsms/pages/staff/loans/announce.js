@@ -51,7 +51,7 @@ const state = {
   touched: new Set(),
 };
 
-/** @type {import('./lending.js').Part} */
+/** @type {import('./part.js').Part} */
 export const announcement = {
   arrive() {
     const today = date(libraryNow());

@@ -11,15 +11,7 @@ import { loans } from './loans.js';
 import { tabs } from '../parts.js';
 import { load } from '../view-state.js';
 
-/**
- * @typedef {object} Part
- * @property {(detail: string) => void} [arrive] called with the last segment of the URL when the part is opened
- * @property {() => Promise<void>} read called after `arrive`, after each change, and when another branch is chosen
- * @property {() => string} [title]
- * @property {() => import('../desk.js').Drawn} [buttons] renders the buttons beside the title
- * @property {() => import('../desk.js').Drawn} view
- * @property {() => void} [drawn]
- */
+/** @typedef {import('./part.js').Part} Part */
 
 const parts = /** @type {const} */ ([
   ['#loans', 'lending.loans'], ['#loans/places', 'lending.places'], ['#loans/allocations', 'lending.allocations']]);

@@ -35,7 +35,7 @@ const state = {
   whole: new Set(),
 };
 
-/** @type {import('./lending.js').Part} */
+/** @type {import('./part.js').Part} */
 export const loanPlaces = {
   async read() {
     const { branch } = desk;

@@ -15,7 +15,7 @@ import { loaded } from '../view-state.js';
 const list = new Listing('loans', 'CURRENT', (filter) =>
   `${path(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`);
 
-/** @type {import('./lending.js').Part} */
+/** @type {import('./part.js').Part} */
 export const loans = {
   arrive(detail) {
     list.query = '';

@@ -8,7 +8,7 @@ import { change, momentName } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';
 import { fields } from '../parts.js';
 
-/** @typedef {import('./allocations.js').Allocation} Allocation */
+/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('../desk.js').Schemas['NumberEntries']['entries']} Entries */
 
 /** @param {Allocation} allocation */

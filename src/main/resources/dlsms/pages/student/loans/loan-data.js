@@ -9,7 +9,7 @@ import { attentionCount, entry } from './loan-hints.js';
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
 /** @typedef {import('dlsms/api').components['schemas']['Loan']} Loan */
 /** @typedef {import('dlsms/api').components['schemas']['LoanPlace']} Place */
-/** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[], lacksMail: boolean}} Overview */
+/** @typedef {import('./loan-hints.js').Overview} Overview */
 
 /** The refresh interval for loan hints on other pages. It is long because most users never open the loans page. */
 const hintMillis = 300_000;

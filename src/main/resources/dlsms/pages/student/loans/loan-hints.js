@@ -6,12 +6,15 @@ import { plain, say } from '../../words.js';
 import { deadlineName, placeName, tell } from './loan-words.js';
 import { go, page } from '../page.js';
 
-/** @typedef {import('./loan-data.js').Overview} Overview */
+/** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
+/** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
+/** @typedef {import('dlsms/api').components['schemas']['Loan']} Loan */
+/** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[], lacksMail: boolean}} Overview */
 /** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held'}} Line */
 
 /**
  * Whether the user has a key to return. Lock codes don't count, because staff simply change them.
- * @param {import('./loan-data.js').Loan} loan
+ * @param {Loan} loan
  */
 export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;
 

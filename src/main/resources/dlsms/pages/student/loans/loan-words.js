@@ -9,7 +9,7 @@ export const tell = await loadTexts('loans');
 
 /**
  * Returns a place's name, such as “Locker 12”.
- * @param {import('./loan-data.js').Place | undefined} place
+ * @param {import('dlsms/api').components['schemas']['LoanPlace'] | undefined} place
  */
 export const placeName = (place) =>
   (place ? tell(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '');

@@ -8,11 +8,11 @@ import { afterAction, page, show } from '../page.js';
 import { currentSelection } from '../refusal.js';
 import { endsToChoose, laterStart } from './wish.js';
 
-/** @typedef {import('../act.js').Wanted} Wanted */
+/** @typedef {import('../page.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
 /**
  * @typedef {object} Request
- * @property {Wanted & Partial<import('./party.js').People>} wanted
+ * @property {Wanted & Partial<import('../page.js').People>} wanted
  * @property {import('../page.js').Reservation} [old] the reservation that is being changed or extended
  * @property {Date[]} [ends] the earlier ends to consider, in order; by default those of the time sheet
  * @property {(end: Date) => WayOut} until returns the offer for an earlier end

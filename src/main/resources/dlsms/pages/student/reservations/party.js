@@ -13,7 +13,7 @@ import { page, show } from '../page.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Guest']} Guest */
-/** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
+/** @typedef {import('../page.js').People} People */
 
 const peopleMax = 1_000;
 const answerCharsMax = 200;
