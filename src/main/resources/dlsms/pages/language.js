@@ -28,9 +28,9 @@ export const textsAddress = chosen ? linked?.replace(/[^/]+$/, `${chosen},$&`) :
 /** Falls back to the browser's language, because a language that was chosen offline is not stored. */
 const texts = textsAddress && import(textsAddress).catch(() => import(linked ?? ''));
 
-/** @param {string} name @returns {Promise<Section>} */
+/** The HTML of earlier releases has no link to the texts. @param {string} name @returns {Promise<Section>} */
 export const loadSection = async (name) => (texts ? (await texts).default[name]
-  : (await import(`/texts/${preferred}/${name}.js`)).default); // the HTML of earlier releases has no link
+  : (await import(`/texts/${preferred}/${name}.js`)).default);
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */
 export const pageSections = Promise.all(

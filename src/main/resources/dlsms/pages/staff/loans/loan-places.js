@@ -136,7 +136,8 @@ const remove = (places) => open(() => form(say('staff.remove'), html`
       try {
         await ask(`/v1/loanPlaces/${place.id}`, { verb: 'DELETE' });
       } catch (error) {
-        // An unknown place was removed by an earlier attempt. A free place can't be removed if past loans refer to it.
+        // An unknown place was removed by an earlier attempt.
+        // A free place can't be removed if past loans refer to it.
         const reason = error instanceof Problem ? error.reason : '';
         if (reason === 'PLACE_IN_USE' && places.length > 1) {
           kept += 1;

@@ -235,11 +235,11 @@ function list(name, rows) {
 function person(each, action) {
   const by = time(each.check_in_deadline ?? each.start_time);
   const isLate = by.getTime() < libraryNow().getTime() + 5 * minute;
+  const label = each.away ? 'staff.back-by' : 'staff.here-by';
   return html`<li>
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     <small id="row-${each.id}">${seatOf(each.seat_id)}
-      <time class=${isLate ? 'late' : ''}>${
-    `${say(each.away ? 'staff.back-by' : 'staff.here-by')} ${clock(deadline(by))}`}</time></small>
+      <time class=${isLate ? 'late' : ''}>${`${say(label)} ${clock(deadline(by))}`}</time></small>
     <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
       @click=${() => checkIn(each)}>${say(action)}</button></li>`;
 }

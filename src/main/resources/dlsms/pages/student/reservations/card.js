@@ -252,8 +252,9 @@ export function card(reservation, later = []) {
   const [next, ...others] = [...choices(group), ...problems(group)];
   const checkOut = others.find((each) => each.isCheckOut);
   const isOpen = open.id === reservation.id && !page.asOf;
+  // A group that has not begun has this button among its options.
   const isLocated = page.desk || (page.tab === 'seats' && isInView)
-    || (group.length > 1 && !hasBegun); // such a group has this button among its options
+    || (group.length > 1 && !hasBegun);
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
