@@ -135,7 +135,9 @@ public final class LibraryClient implements AutoCloseable {
                 majority.heard(error);
                 timeouts += error.timedOut() ? 1 : 0;
                 // If the last attempt merely timed out, the previous failure is more informative.
-                if (why.isEmpty() || !error.timedOut()) { why = Optional.of(error); }
+                if (why.isEmpty() || !error.timedOut()) {
+                    why = Optional.of(error);
+                }
                 long waitNanos = waitNanos(error);
                 if (!error.mayPass() || System.nanoTime() + waitNanos - deadline >= 0) {
                     throw why.get();
@@ -346,7 +348,9 @@ public final class LibraryClient implements AutoCloseable {
                     if (!e.goesToAnotherNode()) {
                         throw e;
                     }
-                    if (why.isEmpty() || !e.unreachable()) { why = Optional.of(e); }
+                    if (why.isEmpty() || !e.unreachable()) {
+                        why = Optional.of(e);
+                    }
                     majority.heard(e);
                 }
             }

@@ -41,6 +41,8 @@ final class LostMajority {
 
     /** Returns the lost-majority error once all nodes have been tried. */
     Optional<ClusterError> certain() {
-        return agreeing >= nodes ? reportedError.map(error -> maybeDone ? error.afterUnknown() : error) : Optional.empty();
+        return agreeing >= nodes
+                ? reportedError.map(error -> maybeDone ? error.afterUnknown() : error)
+                : Optional.empty();
     }
 }

@@ -85,7 +85,9 @@ final class RequestBodies {
     /** Reads the whole body and then calls the next handler. Ignores the body of a GET or HEAD request. */
     void read(RoutingContext context) {
         HttpServerRequest request = context.request();
-        Optional<String> upload = request.method() == HttpMethod.POST ? Optional.ofNullable(uploads.get(context.normalizedPath())) : Optional.empty();
+        String path = context.normalizedPath();
+        Optional<String> upload =
+                request.method() == HttpMethod.POST ? Optional.ofNullable(uploads.get(path)) : Optional.empty();
         limitTime(context, upload.isPresent() ? UPLOAD_MILLIS_MAX : HttpPort.REQUEST_MILLIS_MAX);
         if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
             context.next();

@@ -127,8 +127,10 @@ public final class OriginalRoutes {
     }
 
     private static void set(Message.Builder request, String name, String text) {
-        if (text.isEmpty()) { return; }
-field(request, name).ifPresent(field -> {
+        if (text.isEmpty()) {
+            return;
+        }
+        field(request, name).ifPresent(field -> {
             boolean isFlag = field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN;
             request.setField(field, isFlag ? text.equals("true") : FieldValues.read(field, name, text));
         });

@@ -50,8 +50,9 @@ final class Messaging implements AutoCloseable {
         this.tokens = new BounceTokens(gateway::clusterSecret, gateway::now);
         this.mail = config.mail().map(settings -> parts.own(new MailSender(settings, tokens)));
         this.codes = mail.map(sender -> parts.own(new MailedCodes(sender, gateway::translations)));
-        this.push = config.pushServices().names().isEmpty() ? Optional.empty() : config.site()
-                .map(site -> parts.own(new PushSender(gateway, config.pushServices(), site)));
+        this.push = config.pushServices().names().isEmpty()
+                ? Optional.empty()
+                : config.site().map(site -> parts.own(new PushSender(gateway, config.pushServices(), site)));
         this.webhooks = config.webhooks()
                 .map(settings -> parts.own(
                         new WebhookSender(settings, name -> MessageQueues.known(gateway, name), gateway::now)));

@@ -51,7 +51,9 @@ final class PostgresSetup {
                 store.machine()::appliedIndex,
                 new Outbox(store.database()),
                 () -> ConsistentView.open(store.database()),
-                () -> store.machine().level().has(Behaviour.SEALED_AUDIT_LOG) ? store.cluster().map(Cluster::tokenSecret) : Optional.empty());
+                () -> store.machine().level().has(Behaviour.SEALED_AUDIT_LOG)
+                        ? store.cluster().map(Cluster::tokenSecret)
+                        : Optional.empty());
         var projection = new Projection(url, source, ProjectionLimits.DEFAULT, committed);
         store.machine().whenChanged(projection::wake);
         return projection;

@@ -205,7 +205,9 @@ public final class CallGuard {
 
     private Optional<Refusal> refusal(MethodRule method, TokenStatus.Valid valid, Rights held, Rights limited) {
         if (held.isNone()) {
-            return method.effect() == MethodRule.Effect.WRITES && isScreen(valid) ? Optional.of(Refusal.NOT_ALLOWED) : Optional.empty();
+            return method.effect() == MethodRule.Effect.WRITES && isScreen(valid)
+                    ? Optional.of(Refusal.NOT_ALLOWED)
+                    : Optional.empty();
         }
         // The rules know only the account, and would allow what is withheld from this key.
         return method.permission()

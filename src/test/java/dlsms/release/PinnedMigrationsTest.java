@@ -27,7 +27,8 @@ class PinnedMigrationsTest {
     void viewsChangeOnlyTogetherWithANewMigration() throws IOException {
         try (Stream<Path> migrations = Files.list(MIGRATIONS)) {
             if (migrations.count() == Files.readAllLines(PINNED).size()) {
-                assertThat(VIEWS).hasDigest("SHA-256", Files.readString(PINNED_VIEWS).strip());
+                assertThat(VIEWS)
+                        .hasDigest("SHA-256", Files.readString(PINNED_VIEWS).strip());
             }
         }
     }

@@ -177,7 +177,11 @@ final class Chaos {
     private void crash(SimulatedNode node) {
         var struck = new ArrayList<>(List.of(node));
         if (dice.nextInt(8) == 0) {
-            for (var each : world.nodes().values()) { if (dice.nextBoolean()) { struck.add(each); } }
+            for (var each : world.nodes().values()) {
+                if (dice.nextBoolean()) {
+                    struck.add(each);
+                }
+            }
         }
         for (SimulatedNode each : struck) {
             if (each.isUp()) {

@@ -63,7 +63,11 @@ final class Layout {
         dice = new Dice(seed, "layout", 0);
         begin = Library.MORNING.plus(Duration.ofDays(dice.oneOf(2, 12, 22, 29)));
         bindsDeskStaff = dice.percent(70);
-        for (String branch : BRANCHES) { if (dice.percent(60)) { branchesWithGates.add(branch); } }
+        for (String branch : BRANCHES) {
+            if (dice.percent(60)) {
+                branchesWithGates.add(branch);
+            }
+        }
         addSeats();
         setup.add(hours(Scope.ALL, Optional.of(zone(dice.oneOf(ZONES))), dice.oneOf(HOURS), dice.percent(20)));
         if (dice.percent(30)) {

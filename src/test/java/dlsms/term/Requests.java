@@ -96,7 +96,7 @@ final class Requests {
     private void reserve(SeatWish wish, Dice dice) {
         if (person.kind() == Person.Kind.RELIABLE && dice.percent(12)) {
             Optional<Seat> usable = dice.anyOf(usableSeats());
-Optional<SeatId> seat = usable.isPresent() && dice.percent(40) ? usable.map(Seat::id) : Optional.empty();
+            Optional<SeatId> seat = usable.isPresent() && dice.percent(40) ? usable.map(Seat::id) : Optional.empty();
             send(new SeatCommand.JoinWaitlist(
                     person.id(),
                     seat,

@@ -203,7 +203,7 @@ final class Staff {
         Slot slot =
                 dice.percent(40) ? new Slot(service.now(), service.now().plus(dice.minutes(30, 600))) : later(dice, 2);
         Optional<Reservation> reserved = anyReservation(dice);
-SeatId seat = reserved.isPresent() && dice.percent(50) ? reserved.get().seat() : anySeat(dice);
+        SeatId seat = reserved.isPresent() && dice.percent(50) ? reserved.get().seat() : anySeat(dice);
         changeSeat(seat, dice.percent(15) ? Library.closed(true) : SeatChanges.closed(slot, "Repairs"), dice);
     }
 

@@ -1,11 +1,11 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.ReviewAccounts;
-import dlsms.wire.command.EndAccounts;
-import dlsms.wire.command.NoteUse;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.Command;
+import dlsms.wire.command.EndAccounts;
+import dlsms.wire.command.NoteUse;
+import dlsms.wire.command.ReviewAccounts;
 import java.util.List;
 
 /** Encodes and describes the commands for ending accounts. */
@@ -16,16 +16,22 @@ final class AccountEndCodec {
     static void put(Command.Builder target, AccountCommand command) {
         switch (command) {
             case AccountCommand.SetUnusedMonths(int months) -> target.setSetUnusedMonths(months);
-            case AccountCommand.NoteUse(List<UserId> users) -> target.setNoteUse(NoteUse.newBuilder().addAllUserIds(ids(users)));
+            case AccountCommand.NoteUse(List<UserId> users) ->
+                target.setNoteUse(NoteUse.newBuilder().addAllUserIds(ids(users)));
             case AccountCommand.EndAccounts(List<UserId> users, int days) ->
-                target.setEndAccounts(EndAccounts.newBuilder().addAllUserIds(ids(users)).setDays(days));
-            case AccountCommand.ReviewAccounts(List<UserId> users) -> target.setReviewAccounts(ReviewAccounts.newBuilder().addAllUserIds(ids(users)));
+                target.setEndAccounts(
+                        EndAccounts.newBuilder().addAllUserIds(ids(users)).setDays(days));
+            case AccountCommand.ReviewAccounts(List<UserId> users) ->
+                target.setReviewAccounts(ReviewAccounts.newBuilder().addAllUserIds(ids(users)));
         }
     }
 
-    private static List<Integer> ids(List<UserId> users) { return users.stream().map(UserId::value).toList(); }
+    private static List<Integer> ids(List<UserId> users) {
+        return users.stream().map(UserId::value).toList();
+    }
 
-static List<UserId> users(List<Integer> ids) { return ids.stream().map(UserId::new).toList();
+    static List<UserId> users(List<Integer> ids) {
+        return ids.stream().map(UserId::new).toList();
     }
 
     static String describe(AccountCommand command) {

@@ -152,7 +152,8 @@ final class CommandDecoder {
             body(
                     BodyCase.RENEW_CALENDAR,
                     command -> new PrivacyCommand.RenewCalendar(
-                            AccountEndCodec.users(command.getRenewCalendar().getUserIdsList()).getFirst())),
+                            AccountEndCodec.users(command.getRenewCalendar().getUserIdsList())
+                                    .getFirst())),
             body(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
             body(BodyCase.ISSUE_KEY, command -> CredentialCodec.decode(command.getIssueKey())),
             body(BodyCase.ADD_SECOND_FACTOR, command -> CredentialCodec.decodeAdd(command.getAddSecondFactor())),
@@ -169,7 +170,10 @@ final class CommandDecoder {
                             AccountEndCodec.users(command.getNoteExport().getUserIdsList()).stream()
                                     .findFirst(),
                             command.getNoteExport().getTable())),
-            body(BodyCase.NOTE_USE, command -> new AccountCommand.NoteUse(AccountEndCodec.users(command.getNoteUse().getUserIdsList()))),
+            body(
+                    BodyCase.NOTE_USE,
+                    command -> new AccountCommand.NoteUse(
+                            AccountEndCodec.users(command.getNoteUse().getUserIdsList()))),
             body(
                     BodyCase.END_ACCOUNTS,
                     command -> new AccountCommand.EndAccounts(
@@ -177,7 +181,8 @@ final class CommandDecoder {
                             command.getEndAccounts().getDays())),
             body(
                     BodyCase.REVIEW_ACCOUNTS,
-                    command -> new AccountCommand.ReviewAccounts(AccountEndCodec.users(command.getReviewAccounts().getUserIdsList()))),
+                    command -> new AccountCommand.ReviewAccounts(
+                            AccountEndCodec.users(command.getReviewAccounts().getUserIdsList()))),
             body(BodyCase.BODY_NOT_SET, CommandDecoder::refuse)));
 
     private CommandDecoder() {}

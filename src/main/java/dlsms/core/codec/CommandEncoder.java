@@ -1,10 +1,5 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.RemoveWebhook;
-import dlsms.wire.command.SignOut;
-import dlsms.wire.command.EraseUser;
-import dlsms.wire.command.End;
-import dlsms.wire.command.StepAway;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Webhook;
@@ -30,15 +25,19 @@ import dlsms.wire.command.Cancel;
 import dlsms.wire.command.CheckIn;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.DropHistory;
+import dlsms.wire.command.End;
+import dlsms.wire.command.EraseUser;
 import dlsms.wire.command.LeaveWaitlist;
 import dlsms.wire.command.Notify;
 import dlsms.wire.command.Operation;
 import dlsms.wire.command.RaiseLevel;
+import dlsms.wire.command.RemoveWebhook;
 import dlsms.wire.command.SetPassword;
 import dlsms.wire.command.SetRetention;
 import dlsms.wire.command.SetTimeBack;
+import dlsms.wire.command.SignOut;
+import dlsms.wire.command.StepAway;
 import dlsms.wire.command.Tick;
-import dlsms.wire.command.WebhookRecord;
 import java.time.Instant;
 import java.util.Optional;
 

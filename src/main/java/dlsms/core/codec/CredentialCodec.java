@@ -66,13 +66,16 @@ final class CredentialCodec {
                                 Micros.toInstant(key.getCreated()),
                                 Micros.toInstant(key.getUntil())))
                         .toList(),
-                record.hasSecondFactor() ? Optional.of(decode(record.getSecondFactor())) : Optional.empty()); }
+                record.hasSecondFactor() ? Optional.of(decode(record.getSecondFactor())) : Optional.empty());
+    }
 
-private static SecondFactor decode(dlsms.wire.command.SecondFactor factor) { return new SecondFactor(
-                                factor.getSeed(),
-                                factor.getLastStep(),
-                                factor.getFailures(),
-                                Micros.toInstant(factor.getLockedUntil())); }
+    private static SecondFactor decode(dlsms.wire.command.AccountSecurity.SecondFactor factor) {
+        return new SecondFactor(
+                factor.getSeed(),
+                factor.getLastStep(),
+                factor.getFailures(),
+                Micros.toInstant(factor.getLockedUntil()));
+    }
 
     static Command.Builder put(Command.Builder target, CredentialCommand command) {
         int user = command.user().value();

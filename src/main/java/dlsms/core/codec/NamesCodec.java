@@ -1,7 +1,5 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.KeepNames;
-import java.util.Optional;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Scope;
@@ -15,12 +13,13 @@ import dlsms.core.seat.value.WaitlistId;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.DropNames;
 import dlsms.wire.command.Event;
+import dlsms.wire.command.KeepNames;
 import dlsms.wire.command.RetentionSet;
-import dlsms.wire.command.SetRetention;
 import dlsms.wire.command.TotalsRecord;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -116,8 +115,10 @@ public final class NamesCodec {
         SortedMap<Figure, SortedMap<Integer, Long>> figures = new TreeMap<>();
         for (TotalsRecord.Series series : record.getSeriesList()) {
             Optional<Figure> known = Figure.of(series.getFigure());
-if (known.isEmpty() || series.getKeyStepsCount() != series.getAmountsCount()) { throw new CorruptDataException("figure " + series.getFigure() + " can't be read"); }
-Figure figure = known.get();
+            if (known.isEmpty() || series.getKeyStepsCount() != series.getAmountsCount()) {
+                throw new CorruptDataException("figure " + series.getFigure() + " can't be read");
+            }
+            Figure figure = known.get();
             SortedMap<Integer, Long> amounts = new TreeMap<>();
             int key = 0;
             for (int at = 0; at < series.getAmountsCount(); at++) {

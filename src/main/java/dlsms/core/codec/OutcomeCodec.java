@@ -112,7 +112,9 @@ public final class OutcomeCodec {
                 refusal,
                 rejection.hasStatus() ? Optional.of(ReservationCodec.decode(rejection.getStatus())) : Optional.empty(),
                 rejection.hasSlot() ? Optional.of(ValueCodec.decode(rejection.getSlot())) : Optional.empty(),
-                rejection.hasLimit() ? Optional.of(new Refusal.Limit(limitName(rejection, refusal), rejection.getLimit())) : Optional.empty(),
+                rejection.hasLimit()
+                        ? Optional.of(new Refusal.Limit(limitName(rejection, refusal), rejection.getLimit()))
+                        : Optional.empty(),
                 ValueCodec.optional(rejection.hasPossibleFrom(), rejection.getPossibleFrom()),
                 rejection.hasItem() ? Optional.of(rejection.getItem()) : Optional.empty(),
                 Optional.of(rejection.getSettingName())

@@ -1,6 +1,5 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.Undo;
 import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
@@ -15,7 +14,6 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.ChangeEnd;
-import dlsms.wire.command.CheckIn;
 import dlsms.wire.command.Move;
 import dlsms.wire.command.ReportProblem;
 import dlsms.wire.command.ReservationRecord;
@@ -23,6 +21,7 @@ import dlsms.wire.command.ReservationStatus;
 import dlsms.wire.command.Reserve;
 import dlsms.wire.command.ReserveSeveral;
 import dlsms.wire.command.SitDown;
+import dlsms.wire.command.Undo;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -224,7 +223,8 @@ public final class ReservationCodec {
                 PresenceCodec.proof(command.getProof()));
     }
 
-    static Undo encode(SeatCommand.Undo command) { return Undo.newBuilder()
+    static Undo encode(SeatCommand.Undo command) {
+        return Undo.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setProof(PresenceCodec.encode(command.proof()))
                 .build();

@@ -1,7 +1,5 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.NoteExport;
-import dlsms.wire.command.RenewCalendar;
 import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.AccountStanding;
@@ -30,7 +28,9 @@ import dlsms.wire.command.ImportUsers;
 import dlsms.wire.command.ImportedUser;
 import dlsms.wire.command.LinkPerson;
 import dlsms.wire.command.MarkAddress;
+import dlsms.wire.command.NoteExport;
 import dlsms.wire.command.Register;
+import dlsms.wire.command.RenewCalendar;
 import dlsms.wire.command.SetCode;
 import dlsms.wire.command.SetTerms;
 import dlsms.wire.command.UserRecord;
@@ -117,7 +117,12 @@ public final class UserCodec {
                 List.copyOf(NamedFieldCodec.flags(standing).keySet()),
                 standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
-                standing.hasCode() ? Optional.of(new OneTimeCode(standing.getCode().getHash(), Micros.toInstant(standing.getCode().getUntil()), standing.getCode().getByFullStaff())) : Optional.empty(),
+                standing.hasCode()
+                        ? Optional.of(new OneTimeCode(
+                                standing.getCode().getHash(),
+                                Micros.toInstant(standing.getCode().getUntil()),
+                                standing.getCode().getByFullStaff()))
+                        : Optional.empty(),
                 ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
                 new AccountAccess(
                         standing.hasAssignment()

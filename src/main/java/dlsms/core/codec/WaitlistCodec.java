@@ -1,6 +1,5 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.StoredNeeds;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.SeatNeeds;
 import dlsms.core.seat.WaitlistEntry;
@@ -10,6 +9,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.WaitlistId;
 import dlsms.wire.command.JoinWaitlist;
+import dlsms.wire.command.StoredNeeds;
 import dlsms.wire.command.WaitlistRecord;
 import java.util.Optional;
 
@@ -53,15 +53,22 @@ final class WaitlistCodec {
                 ValueCodec.optional(entry.hasEnd(), entry.getEnd()),
                 Micros.toInstant(entry.getCreated()),
                 ValueCodec.optional(entry.hasNotified(), entry.getNotified()),
-                entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(), entry.getArea(), entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty()); }
+                entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(),
+                entry.getArea(),
+                entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty());
+    }
 
-private static Offer decode(dlsms.wire.command.Offer offer) { return new Offer(
-                                new SeatId(offer.getSeatId()),
-                                ValueCodec.decode(offer.getSlot()),
-                                Micros.toInstant(offer.getUntil()),
-                                offer.getHeld()); }
+    private static Offer decode(dlsms.wire.command.Offer offer) {
+        return new Offer(
+                new SeatId(offer.getSeatId()),
+                ValueCodec.decode(offer.getSlot()),
+                Micros.toInstant(offer.getUntil()),
+                offer.getHeld());
+    }
 
-private static SeatNeeds decode(StoredNeeds needs) { return new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms()); }
+    private static SeatNeeds decode(StoredNeeds needs) {
+        return new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms());
+    }
 
     static JoinWaitlist encode(SeatCommand.JoinWaitlist command) {
         var join = JoinWaitlist.newBuilder()

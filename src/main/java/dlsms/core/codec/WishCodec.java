@@ -1,6 +1,5 @@
 package dlsms.core.codec;
 
-import dlsms.wire.command.EnterDraw;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawResult;
@@ -15,6 +14,7 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.Command;
+import dlsms.wire.command.EnterDraw;
 import dlsms.wire.command.ReserveAny;
 import dlsms.wire.command.StoredDrawEntry;
 import dlsms.wire.command.StoredDrawResult;
@@ -50,10 +50,13 @@ final class WishCodec {
         return new SeatCommand.ReserveAny(decode(command.getWish()), command.getTogether(), command.getOrWait());
     }
 
-    static SeatCommand decode(EnterDraw command) { return new DrawCommand.EnterDraw(decode(command.getWish()), weekdays(command.getWeekdaysList())); }
+    static SeatCommand decode(EnterDraw command) {
+        return new DrawCommand.EnterDraw(decode(command.getWish()), weekdays(command.getWeekdaysList()));
+    }
 
     static StoredDrawEntry encode(DrawEntry entry) {
-        var record = StoredDrawEntry.newBuilder().setWish(encode(entry.wish())).addAllWeekdays(numbers(entry.weekdays()));
+        var record =
+                StoredDrawEntry.newBuilder().setWish(encode(entry.wish())).addAllWeekdays(numbers(entry.weekdays()));
         entry.requested()
                 .map(times -> ValueCodec.encode(times.in(ZoneOffsets.UTC)))
                 .ifPresent(record::setRequested);
@@ -66,9 +69,13 @@ final class WishCodec {
                 .build();
     }
 
-    private static List<Integer> numbers(List<DayOfWeek> weekdays) { return weekdays.stream().map(DayOfWeek::getValue).toList(); }
+    private static List<Integer> numbers(List<DayOfWeek> weekdays) {
+        return weekdays.stream().map(DayOfWeek::getValue).toList();
+    }
 
-private static List<DayOfWeek> weekdays(List<Integer> numbers) { return numbers.stream().map(DayOfWeek::of).toList(); }
+    private static List<DayOfWeek> weekdays(List<Integer> numbers) {
+        return numbers.stream().map(DayOfWeek::of).toList();
+    }
 
     static DrawEntry decode(StoredDrawEntry record) {
         return new DrawEntry(

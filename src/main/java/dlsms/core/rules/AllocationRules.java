@@ -123,7 +123,9 @@ final class AllocationRules {
         if (draft.now().isBefore(exists) || allocation.draw().freeze().isEmpty()) {
             return Optional.of(Refusal.NUMBER_TOO_EARLY.rejected().from(exists));
         }
-        return !substitute && allocation.isSubstituted(draft.now()) ? Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected()) : Optional.empty();
+        return !substitute && allocation.isSubstituted(draft.now())
+                ? Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected())
+                : Optional.empty();
     }
 
     private static Decision enter(LoanDraft draft, Allocation allocation, String number) {

@@ -351,12 +351,18 @@ final class ArrivalRules {
                         : Collections.min(List.of(
                                 presentSince(context, arrival.proof(), away),
                                 checkInOfStay(context, away).orElseThrow())));
-        boolean isInTime = deadlines.extended(context, away).checkInDeadline().filter(deadline -> new Slot(left, deadline).contains(arrival.time())).isPresent();
-if (!isInTime || !context.now().isBefore(away.slot().end())) { return Optional.empty(); }
-return Optional.of(SeatEvent.Changed.updated(
-                        Cause.CAME_BACK,
-                        away,
-                        arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
+        boolean isInTime = deadlines
+                .extended(context, away)
+                .checkInDeadline()
+                .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
+                .isPresent();
+        if (!isInTime || !context.now().isBefore(away.slot().end())) {
+            return Optional.empty();
+        }
+        return Optional.of(SeatEvent.Changed.updated(
+                Cause.CAME_BACK,
+                away,
+                arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
     }
 
     /**

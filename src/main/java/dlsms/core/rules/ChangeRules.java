@@ -157,7 +157,10 @@ final class ChangeRules {
     /** Keeps users from avoiding the cancellation deadline by moving to a place that has none. */
     private static Optional<Outcome.Rejected> tooLateToMove(RuleContext context, Reservation from, SeatId to) {
         Optional<Outcome.Rejected> tooLate = DeadlineRules.tooLateToCancel(context, from);
-        return tooLate.isPresent() && !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to) ? tooLate : Optional.empty();
+        return tooLate.isPresent()
+                        && !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)
+                ? tooLate
+                : Optional.empty();
     }
 
     private Decision moved(RuleContext context, Reservation from, Reservation there) {

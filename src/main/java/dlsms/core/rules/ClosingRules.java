@@ -95,7 +95,9 @@ final class ClosingRules {
      */
     private static Optional<Outcome.Rejected> isLent(RuleContext context, Seat before, Seat after) {
         boolean closes = after.maintenance() && !before.maintenance();
-return closes ? before.lentIn(new Slot(context.now(), Instant.MAX)).map(Refusal.SEAT_LENT::rejected) : Optional.empty();
+        return closes
+                ? before.lentIn(new Slot(context.now(), Instant.MAX)).map(Refusal.SEAT_LENT::rejected)
+                : Optional.empty();
     }
 
     /**

@@ -28,8 +28,12 @@ final class ExtensionRules {
         Duration length = stay(asked).length();
         return rules.value(BookingRule.MINUTES_MAX)
                 .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
-                .flatMap(max -> { if (length.compareTo(Duration.ofMinutes(max + extra)) > 0) { return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra)); }
-return isAwaited(asked) ? Optional.of(Refusal.OTHERS_WAIT.rejected(max)) : Optional.empty(); });
+                .flatMap(max -> {
+                    if (length.compareTo(Duration.ofMinutes(max + extra)) > 0) {
+                        return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra));
+                    }
+                    return isAwaited(asked) ? Optional.of(Refusal.OTHERS_WAIT.rejected(max)) : Optional.empty();
+                });
     }
 
     /**
@@ -91,8 +95,11 @@ return isAwaited(asked) ? Optional.of(Refusal.OTHERS_WAIT.rejected(max)) : Optio
     private static Instant extendedFrom(RuledRequest asked) {
         Slot wanted = stay(asked);
         Instant end = asked.old().slot().end();
-        if (!asked.rules().isOn(BookingRule.EXTRA_MINUTES)) { return end; }
-return asked.rules().value(BookingRule.MINUTES_MAX)
+        if (!asked.rules().isOn(BookingRule.EXTRA_MINUTES)) {
+            return end;
+        }
+        return asked.rules()
+                .value(BookingRule.MINUTES_MAX)
                 .map(max -> wanted.start().plus(Duration.ofMinutes(max)))
                 .filter(usual -> usual.isAfter(end) && usual.isBefore(wanted.end()))
                 .orElse(end);

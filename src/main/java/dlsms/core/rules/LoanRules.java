@@ -108,7 +108,9 @@ final class LoanRules {
     }
 
     static Optional<Outcome.Rejected> full(LoanDraft draft) {
-        return draft.book().loans().size() >= LoanLimits.LOANS_MAX ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX)) : Optional.empty();
+        return draft.book().loans().size() >= LoanLimits.LOANS_MAX
+                ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
+                : Optional.empty();
     }
 
     /** Adds a loan. A log entry may call this only once. */
@@ -238,9 +240,11 @@ final class LoanRules {
             return Optional.of(Refusal.BLOCKED.rejected());
         }
         Instant possible = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTEND_WITHIN);
-        return draft.now().isBefore(possible) ? Optional.of(Refusal.EXTENSION_TOO_EARLY
+        return draft.now().isBefore(possible)
+                ? Optional.of(Refusal.EXTENSION_TOO_EARLY
                         .rejected(LoanLimits.EXTEND_WITHIN.toDays())
-                        .from(possible)) : Optional.empty();
+                        .from(possible))
+                : Optional.empty();
     }
 
     private static Decision endEarly(LoanDraft draft, Loan loan, boolean atDesk) {

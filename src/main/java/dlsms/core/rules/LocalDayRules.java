@@ -171,8 +171,10 @@ final class LocalDayRules {
      */
     static Optional<Duration> awayTime(RuleContext context, Reservation reservation, Instant moment) {
         BookingRules rules = context.rules(reservation);
-        boolean isMealtime = rules.value(BookingRule.MEAL_AWAY_MINUTES).isPresent() && meals(context, reservation, moment).anyMatch(meal -> meal.contains(moment));
-return rules.value(isMealtime ? BookingRule.MEAL_AWAY_MINUTES : BookingRule.AWAY_MINUTES).map(Duration::ofMinutes);
+        boolean isMealtime = rules.value(BookingRule.MEAL_AWAY_MINUTES).isPresent()
+                && meals(context, reservation, moment).anyMatch(meal -> meal.contains(moment));
+        return rules.value(isMealtime ? BookingRule.MEAL_AWAY_MINUTES : BookingRule.AWAY_MINUTES)
+                .map(Duration::ofMinutes);
     }
 
     /** Returns the start of today's next mealtime break, or empty if there is none. */

@@ -82,8 +82,9 @@ final class MessageRules {
         List<Announcement> told = queue.announcements().stream()
                 .flatMap(each -> each.after(sent).stream())
                 .toList();
-        Optional<MessageProgress> counted = done.isEmpty() ? Optional.empty() : queue.progress()
-                .map(known -> known.plus(sent.size(), done.size() - sent.size()));
+        Optional<MessageProgress> counted = done.isEmpty()
+                ? Optional.empty()
+                : queue.progress().map(known -> known.plus(sent.size(), done.size() - sent.size()));
         return done.isEmpty() && postponed.isEmpty()
                 ? Decision.of(new Outcome.Done())
                 : changed(counted, postponed, done, told);

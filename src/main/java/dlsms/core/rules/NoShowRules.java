@@ -134,8 +134,13 @@ final class NoShowRules {
     static Optional<Outcome.Rejected> moveRefused(RuleContext context, Reservation from, SeatId to) {
         BookingRules rules = context.binding(from);
         Stream<BookingRule> penalties = Stream.concat(
-                rules.isOn(BookingRule.LATE_CANCEL_COUNTS) ? Stream.of(BookingRule.LATE_CANCEL_COUNTS, BookingRule.NO_SHOWS_MAX, BookingRule.PAUSE_ONLY_HERE) : Stream.empty(),
-rules.isOn(BookingRule.NO_SHOWS_USE_QUOTA) ? Stream.concat(Stream.of(BookingRule.NO_SHOWS_USE_QUOTA), LimitPeriod.quotas()) : Stream.empty());
+                rules.isOn(BookingRule.LATE_CANCEL_COUNTS)
+                        ? Stream.of(
+                                BookingRule.LATE_CANCEL_COUNTS, BookingRule.NO_SHOWS_MAX, BookingRule.PAUSE_ONLY_HERE)
+                        : Stream.empty(),
+                rules.isOn(BookingRule.NO_SHOWS_USE_QUOTA)
+                        ? Stream.concat(Stream.of(BookingRule.NO_SHOWS_USE_QUOTA), LimitPeriod.quotas())
+                        : Stream.empty());
         boolean escapes =
                 penalties.anyMatch(rule -> rules.has(rule) && !context.isSameLimit(rule, from.user(), from.seat(), to));
         return escapes && isCancelledLate(context, from)

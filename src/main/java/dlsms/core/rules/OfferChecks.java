@@ -79,12 +79,18 @@ final class OfferChecks {
                         && entry.offer().orElseThrow().slot().overlaps(slot));
         var request = new SeatRequest(BookingPath.OFFER, command.user(), slot);
         Seat seat = context.state().seat(command.seat()).orElseThrow();
-        if (!isOffered || !command.party().isAlone()) { return Optional.empty(); }
-Optional<Reservation> held = ownDuring(context, command.user(), slot);
-if (held.isEmpty() || context.refuses(context.state().policy(), seat, slot).isPresent() || isWithinLimits(context, seat, request)) { return Optional.empty(); }
-Reservation own = held.get();
-Optional<Slot> widened = isUpcoming(context, own) ? Optional.of(slot.around(own.slot())) : Optional.empty();
-return Optional.of(new SeatCommand.Move(own.id(), seat.id(), Optional.empty(), widened));
+        if (!isOffered || !command.party().isAlone()) {
+            return Optional.empty();
+        }
+        Optional<Reservation> held = ownDuring(context, command.user(), slot);
+        if (held.isEmpty()
+                || context.refuses(context.state().policy(), seat, slot).isPresent()
+                || isWithinLimits(context, seat, request)) {
+            return Optional.empty();
+        }
+        Reservation own = held.get();
+        Optional<Slot> widened = isUpcoming(context, own) ? Optional.of(slot.around(own.slot())) : Optional.empty();
+        return Optional.of(new SeatCommand.Move(own.id(), seat.id(), Optional.empty(), widened));
     }
 
     /** Returns whether the rules allow the move itself, whose period may differ from the awaited one. */

@@ -21,7 +21,9 @@ final class OwnTextRules {
                 .filter(each -> each.language().equals(command.language()))
                 .findFirst();
         var texts = new TreeMap<String, String>();
-        if (!command.replace()) { before.map(OwnTexts::texts).ifPresent(texts::putAll); }
+        if (!command.replace()) {
+            before.map(OwnTexts::texts).ifPresent(texts::putAll);
+        }
         texts.putAll(command.texts());
         texts.values().removeIf(String::isEmpty);
         var done = new Outcome.Done();

@@ -154,8 +154,10 @@ final class PartyRules {
         }
         Party old = there.party();
         // Moving gives guests no more time to confirm. Only a deadline that is tied to the start moves with the start.
-        boolean keepsDeadline = old.confirmBy().isPresent() && isOnAnyDay(context, there, BookingRule.CONFIRMATIONS_MIN) && (!inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
-Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
+        boolean keepsDeadline = old.confirmBy().isPresent()
+                && isOnAnyDay(context, there, BookingRule.CONFIRMATIONS_MIN)
+                && (!inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
+        Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
         Reservation moved = withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
         return old.present().isEmpty()
@@ -331,9 +333,9 @@ Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty()
         Party party = room.party();
         List<Guest> guests = party.guestsWithAnswer(guest, command.accepted());
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        Optional<Outcome.Rejected> refused = command.accepted() ? GuestChecks.refused(context, guest, room, confirmed) : Optional.empty();
-Decision answered = refused
-                .map(Decision::of)
+        Optional<Outcome.Rejected> refused =
+                command.accepted() ? GuestChecks.refused(context, guest, room, confirmed) : Optional.empty();
+        Decision answered = refused.map(Decision::of)
                 .orElseGet(() -> changed(context, cause, room, new PartyWish(party.people(), guests)));
         if (answered.outcome() instanceof Outcome.Changed && command.accepted() && !party.isConfirmedBy(guest)) {
             confirmed.add(room);

@@ -70,9 +70,10 @@ final class RemovedGuests {
 
     /** Adds when the host left. If no exit shows that, the break's deadline does. */
     private static GuestRemoval withCurrentBreak(RuleContext context, Reservation room, GuestRemoval removal) {
-        Optional<Instant> began = LocalDayRules.awayTime(context, room, context.now())
-                .filter(length -> isOnBreak(room))
-                .map(room.checkInDeadline().orElseThrow()::minus);
+        Instant deadline = room.checkInDeadline().orElseThrow();
+        Optional<Instant> began = isOnBreak(room)
+                ? LocalDayRules.awayTime(context, room, context.now()).map(deadline::minus)
+                : Optional.empty();
         return withLatestOfHost(
                 context, room, removal.withHostLeft(removal.hostLeft().or(() -> began)));
     }

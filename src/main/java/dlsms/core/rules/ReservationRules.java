@@ -50,8 +50,7 @@ final class ReservationRules {
             Reservation reservation =
                     PartyRules.with(context, reservation(context, command.seat(), request), command.party());
             Optional<Outcome.Rejected> lost = command.late() ? Optional.empty() : lost(context, reservation);
-return lost
-                    .map(Decision::of)
+            return lost.map(Decision::of)
                     .orElseGet(() -> new Decision(
                             new Outcome.Reserved(reservation),
                             added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));

@@ -180,8 +180,10 @@ public final class RuleTrial {
 
     /** Refuses a meeting that a confirmed guest's own limits or suspension would not have allowed. */
     private Optional<Outcome.Rejected> guestOverLimit(Reservation room, BookingRules rules) {
-        if (!rules.isOn(BookingRule.LIMITS_FOR_GUESTS)) { return Optional.empty(); }
-return room.party().confirmedGuests().stream()
+        if (!rules.isOn(BookingRule.LIMITS_FOR_GUESTS)) {
+            return Optional.empty();
+        }
+        return room.party().confirmedGuests().stream()
                 // The state holds no reservations, and only the path of an offer counts those in the request.
                 .flatMap(guest -> Eligibility.refusedByRules(
                         by(guest, room.created()),

@@ -93,7 +93,8 @@ final class SeatImport {
         Optional<String> key =
                 row.change().label().filter(label -> !label.isBlank()).map(label -> key(branch, area, label));
         boolean retires = row.change().retired().orElse(false);
-return key.flatMap(this::oldest).or(() -> retires ? key.flatMap(gone -> oldest(gone + RETIRED)) : Optional.empty());
+        return key.flatMap(this::oldest)
+                .or(() -> retires ? key.flatMap(gone -> oldest(gone + RETIRED)) : Optional.empty());
     }
 
     private int count(Seat seat) {

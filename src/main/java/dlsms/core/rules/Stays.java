@@ -68,7 +68,9 @@ final class Stays {
      * seat that the user has reported interrupts the stay, unless more than half of it is over.
      */
     static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
-        Optional<Instant> until = context.actor().user().equals(before.user()) ? Optional.of(before.slot().end()) : Optional.empty();
+        Optional<Instant> until = context.actor().user().equals(before.user())
+                ? Optional.of(before.slot().end())
+                : Optional.empty();
         Slot stay = before.staySlot();
         boolean isUnusable = before.details().problem().isPresent()
                 && context.has(Behaviour.SEAT_REPORTS)

@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import java.time.Instant;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
@@ -13,6 +12,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,11 @@ final class UndoRules {
     Decision undo(RuleContext context, SeatCommand.Undo command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_UNDO, status -> false);
         return reservations.change(context, command.reservation(), wrong, old -> {
-Optional<Instant> end = old.details().stay().resumableUntil().filter(context.now()::isBefore);
-return end.isPresent() && canFollow(context, old) ? resume(context, old, context.rest(old.until(end.get()).slot()), command.proof()) : Decision.of(Refusal.CANNOT_UNDO.rejected()); });
+            Optional<Instant> end = old.details().stay().resumableUntil().filter(context.now()::isBefore);
+            return end.isPresent() && canFollow(context, old)
+                    ? resume(context, old, context.rest(old.until(end.get()).slot()), command.proof())
+                    : Decision.of(Refusal.CANNOT_UNDO.rejected());
+        });
     }
 
     /**

@@ -27,8 +27,10 @@ public record Guest(UserId user, boolean byMail, int revision, Optional<Boolean>
 
     /** Returns the address or student ID that the host entered, or empty if the account no longer has it. */
     public Optional<String> identifier(User account) {
-        if (!invited(account, byMail).equals(unanswered())) { return Optional.empty(); }
-return Optional.of(byMail ? account.standing().profile().get(ProfileField.EMAIL) : account.studentId());
+        if (!invited(account, byMail).equals(unanswered())) {
+            return Optional.empty();
+        }
+        return Optional.of(byMail ? account.standing().profile().get(ProfileField.EMAIL) : account.studentId());
     }
 
     public Guest answering(boolean accepts) {

@@ -169,8 +169,10 @@ public record PersonalNotice(
 
     /** Returns the notice with the host's name, if that is missing. */
     public PersonalNotice withHostName(Function<UserId, Optional<User>> users) {
-        if (!lacksHostName()) { return this; }
-return reservation
+        if (!lacksHostName()) {
+            return this;
+        }
+        return reservation
                 .flatMap(room -> users.apply(room.user()))
                 .map(host -> because(host.name()))
                 .orElse(this);

@@ -220,7 +220,9 @@ public record Reservation(
 
     /** Returns the reservation as reports count it: if it was cancelled while in use, it was completed at that time. */
     public Reservation asUsed() {
-        return status == Status.CANCELLED && checkedIn.isPresent() ? details.stay().givenBack().map(this::endedAt).orElse(this) : this;
+        return status == Status.CANCELLED && checkedIn.isPresent()
+                ? details.stay().givenBack().map(this::endedAt).orElse(this)
+                : this;
     }
 
     /** Returns a copy that ends early at {@code moment}, freeing the unused time. */

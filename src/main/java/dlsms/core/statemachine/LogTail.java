@@ -55,7 +55,9 @@ public final class LogTail {
 
     private static Line line(LogEntry entry) {
         Instant stamp = Instant.EPOCH.plus(entry.stampMicros(), ChronoUnit.MICROS);
-        Optional<Request> request = entry.kind() == LogEntry.Kind.COMMAND ? Optional.of(CommandCodec.decode(entry.command())) : Optional.empty();
+        Optional<Request> request = entry.kind() == LogEntry.Kind.COMMAND
+                ? Optional.of(CommandCodec.decode(entry.command()))
+                : Optional.empty();
         String text = request.map(CommandCodec::describe).orElseGet(() -> CommandCodec.describe(entry));
         return new Line(entry.index(), entry.term(), stamp, text, entry.chain(), request);
     }

@@ -242,10 +242,18 @@ public final class PersonalNotices {
                 .isPresent();
         Optional<PersonalNotice.Kind> kind = switch (changed.cause()) {
             case PASSWORD_SET ->
-                entry.actor().user().equals(after.id()) ? Optional.empty() : Optional.of(PersonalNotice.Kind.PASSWORD_SET);
+                entry.actor().user().equals(after.id())
+                        ? Optional.empty()
+                        : Optional.of(PersonalNotice.Kind.PASSWORD_SET);
             case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
-            case USER_CHANGED, NO_SHOW_FORGIVEN -> { if (wasBlocked != after.standing().blocked()) { yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED); }
-yield liftsSuspension(entry, changed) ? Optional.of(PersonalNotice.Kind.PAUSE_LIFTED) : Optional.empty(); }
+            case USER_CHANGED, NO_SHOW_FORGIVEN -> {
+                if (wasBlocked != after.standing().blocked()) {
+                    yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
+                }
+                yield liftsSuspension(entry, changed)
+                        ? Optional.of(PersonalNotice.Kind.PAUSE_LIFTED)
+                        : Optional.empty();
+            }
             default -> Optional.empty();
         };
         return kind.map(found -> new PersonalNotice(
@@ -291,7 +299,11 @@ yield liftsSuspension(entry, changed) ? Optional.of(PersonalNotice.Kind.PAUSE_LI
             case PARTY_CHANGED ->
                 byOthers && changesPending(changed) ? Optional.of(PersonalNotice.Kind.CHANGED) : Optional.empty();
             case CANCELLED -> byOthers ? Optional.of(PersonalNotice.Kind.CANCELLED) : Optional.empty();
-            case EXTENDED, SHORTENED, ENDED -> { PersonalNotice.Kind kind = reservation.status().blocks() ? PersonalNotice.Kind.CHANGED : PersonalNotice.Kind.CANCELLED; yield byOthers ? Optional.of(kind) : Optional.empty(); }
+            case EXTENDED, SHORTENED, ENDED -> {
+                PersonalNotice.Kind kind =
+                        reservation.status().blocks() ? PersonalNotice.Kind.CHANGED : PersonalNotice.Kind.CANCELLED;
+                yield byOthers ? Optional.of(kind) : Optional.empty();
+            }
             // A move produces two events. Use the new reservation's event, which has the new seat.
             case MOVED ->
                 byOthers && changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.MOVED) : Optional.empty();
@@ -306,8 +318,10 @@ yield liftsSuspension(entry, changed) ? Optional.of(PersonalNotice.Kind.PAUSE_LI
 
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
     private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
-        if (changed.cause() != Cause.OFFER_OVER) { return Optional.empty(); }
-return changed.before()
+        if (changed.cause() != Cause.OFFER_OVER) {
+            return Optional.empty();
+        }
+        return changed.before()
                 .flatMap(before -> ((WaitlistEntry) before).offer())
                 .filter(offer -> !offer.until().isAfter(entry.stamp()))
                 .map(offer -> new PersonalNotice(
@@ -340,7 +354,8 @@ return changed.before()
             case RESERVED -> Optional.of(PersonalNotice.Kind.OWN_RESERVED);
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
-            case PARTY_CHANGED -> changesPending(changed) ? Optional.of(PersonalNotice.Kind.OWN_CHANGED) : Optional.empty();
+            case PARTY_CHANGED ->
+                changesPending(changed) ? Optional.of(PersonalNotice.Kind.OWN_CHANGED) : Optional.empty();
             case CHECKED_IN, SAT_DOWN -> Optional.of(PersonalNotice.Kind.OWN_CHECKED_IN);
             // A check-out before the start cancels the reservation.
             case ENDED ->
@@ -362,9 +377,12 @@ return changed.before()
     private static Optional<PersonalNotice> waitsOn(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         var before = (WaitlistEntry) changed.before().orElseThrow();
         var after = (WaitlistEntry) changed.record();
-        boolean losesOffer = before.offer().isPresent() && (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN);
-if (!losesOffer || endsWait(entry, after)) { return Optional.empty(); }
-return before.offer()
+        boolean losesOffer =
+                before.offer().isPresent() && (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN);
+        if (!losesOffer || endsWait(entry, after)) {
+            return Optional.empty();
+        }
+        return before.offer()
                 .map(offer -> new PersonalNotice(
                         id,
                         after.user(),

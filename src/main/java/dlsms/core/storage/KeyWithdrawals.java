@@ -1,6 +1,5 @@
 package dlsms.core.storage;
 
-import dlsms.core.seat.OneTimeCode;
 import dlsms.core.codec.UserCodec;
 import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountSecurity;
@@ -136,7 +135,7 @@ final class KeyWithdrawals {
                 .orElse(standing);
         return signedOut
                 .with(limitedTo(signedOut.access(), later.access()))
-                .with(later.code().equals(standing.code()) ? standing.code() : Optional.<OneTimeCode>empty())
+                .with(later.code().equals(standing.code()) ? standing.code() : Optional.empty())
                 .withSubscriptions(standing.subscriptions().stream()
                         .filter(each -> later.subscriptions().stream()
                                 .anyMatch(kept -> kept.keys().equals(each.keys())))

@@ -45,8 +45,12 @@ public final class LaterErasures {
         }
         return reading(dataDir, folder -> {
             AppliedState applied = AppliedRecords.read(folder);
-            boolean isSameCluster = StoppedNode.cluster(folder).filter(cluster -> cluster.getClusterId().equals(backup.cluster())).isPresent();
-return isSameCluster && applied.position().index() >= backup.base().index() ? Optional.of(new LaterErasures(applied.lastIds().user(), unerased(folder))) : Optional.empty();
+            boolean isSameCluster = StoppedNode.cluster(folder)
+                    .filter(cluster -> cluster.getClusterId().equals(backup.cluster()))
+                    .isPresent();
+            return isSameCluster && applied.position().index() >= backup.base().index()
+                    ? Optional.of(new LaterErasures(applied.lastIds().user(), unerased(folder)))
+                    : Optional.empty();
         });
     }
 

@@ -73,8 +73,10 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
                 .build();
         try {
             Hello hello = helloWithRetries(channel, id);
-            if (!hello.knowsMembers()) { return Optional.empty(); }
-return hello.clusterId().map(theirs -> {
+            if (!hello.knowsMembers()) {
+                return Optional.empty();
+            }
+            return hello.clusterId().map(theirs -> {
                 boolean same = cluster.isEmpty() || cluster.get().equals(theirs);
                 return new Answer(hello.membership(), theirs, !same && succeeds(channel, id));
             });

@@ -347,8 +347,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     @Override
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
         Role role = role(request.getRole()).orElse(Role.STUDENT);
-        Optional<Assignment> assignment =
-                request.hasStaffOf() ? Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER)) : Optional.empty();
+        Optional<Assignment> assignment = request.hasStaffOf()
+                ? Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER))
+                : Optional.empty();
         Replies.send(
                 to,
                 incoming -> incoming.recentSignIn()

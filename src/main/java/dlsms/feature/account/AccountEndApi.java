@@ -39,7 +39,8 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
 
     @Override
     public void updateAccountEnds(UpdateAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
-        Optional<Integer> months = request.hasUnusedMonths() ? Optional.of(request.getUnusedMonths()) : Optional.empty();
+        Optional<Integer> months =
+                request.hasUnusedMonths() ? Optional.of(request.getUnusedMonths()) : Optional.empty();
         Replies.send(to, incoming -> ends.setUnusedMonths(incoming.call(""), months), AccountEndApi::overview);
     }
 

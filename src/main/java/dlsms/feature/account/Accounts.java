@@ -512,8 +512,11 @@ public final class Accounts {
 
     // Derives the salt from the request id, so that a retry with the same password produces the same hash.
     private Optional<byte[]> salt(Call call, String owner) {
-        if (call.requestId().isEmpty()) { return Optional.empty(); }
-return gateway.machine().cluster()
+        if (call.requestId().isEmpty()) {
+            return Optional.empty();
+        }
+        return gateway.machine()
+                .cluster()
                 .map(cluster -> Passwords.salt(cluster.tokenSecret(), owner, call.requestId()));
     }
 }

@@ -62,7 +62,10 @@ final class ConfirmedPeople {
                         person.identity().flatMap(each -> Inputs.required(TextRule.SUBJECT, each.subject())))
                 .then(fine -> refusalReason(person, Optional.empty())
                         .map(why -> refused(why, from))
-                        .orElseGet(() -> person.identity().isPresent() && accounts.canLink() ? linked.account(call, from, person, person.identity().get(), proof) : unlinked(call, from, person)));
+                        .orElseGet(() -> person.identity().isPresent() && accounts.canLink()
+                                ? linked.account(
+                                        call, from, person, person.identity().get(), proof)
+                                : unlinked(call, from, person)));
     }
 
     /** Finds the account by student ID. Used below level 2, and if the university has no permanent identities. */
@@ -133,8 +136,10 @@ final class ConfirmedPeople {
 
     /** Returns the email address that the university reports, unless the account already has an address. */
     static Optional<String> newEmail(Person person, Optional<User> known) {
-        boolean hasAddress = known.filter(user -> !user.standing().profile().get(ProfileField.EMAIL).isEmpty()).isPresent();
-return hasAddress ? Optional.empty() : person.email();
+        boolean hasAddress = known.filter(user ->
+                        !user.standing().profile().get(ProfileField.EMAIL).isEmpty())
+                .isPresent();
+        return hasAddress ? Optional.empty() : person.email();
     }
 
     /** Returns the staff role that the university reports, unless the account has it already or has a password. */

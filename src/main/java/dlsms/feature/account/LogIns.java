@@ -321,7 +321,9 @@ public final class LogIns {
         if (accounts.isCode(user, code)) {
             return user.standing().code().map(stored -> new Redemption(user, stored.hash()));
         }
-        return mayResetByEmail(user) && accounts.isResetCode(user, code) ? Optional.of(new Redemption(user, SeatCommand.SetPassword.BY_EMAIL)) : Optional.empty();
+        return mayResetByEmail(user) && accounts.isResetCode(user, code)
+                ? Optional.of(new Redemption(user, SeatCommand.SetPassword.BY_EMAIL))
+                : Optional.empty();
     }
 
     // The password is checked first, so that a refused one doesn't use up a code from the app.

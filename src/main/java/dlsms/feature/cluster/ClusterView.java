@@ -131,7 +131,9 @@ public final class ClusterView {
     }
 
     private static LogLine line(LogTail.Line line, boolean isAnonymous) {
-        String text = isAnonymous ? line.request().map(CommandCodec::describeAnonymously).orElse(line.text()) : line.text();
+        String text = isAnonymous
+                ? line.request().map(CommandCodec::describeAnonymously).orElse(line.text())
+                : line.text();
         return new LogLine(line.index(), line.term(), line.stamp(), text, line.chain());
     }
 

@@ -41,8 +41,12 @@ final class AmbiguousTitles {
     }
 
     private static Optional<String> unmappedTitle(SheetFile.Table table, Column column, Mapping mapping) {
-        if (mapping.columns().containsValue(column.name())) { return Optional.empty(); }
-return table.titles().keySet().stream().filter(title -> table.titles().get(title).equals(column.name())).findFirst();
+        if (mapping.columns().containsValue(column.name())) {
+            return Optional.empty();
+        }
+        return table.titles().keySet().stream()
+                .filter(title -> table.titles().get(title).equals(column.name()))
+                .findFirst();
     }
 
     /** Returns whether the "Status" of seats is about something else, such as being occupied. */

@@ -47,7 +47,9 @@ final class ExportedRows {
                 row.slot(),
                 row.status().isOpen() ? Status.CONFIRMED : row.status(),
                 capped.apply(row.created()),
-                row.status() == Status.NO_SHOW ? Optional.empty() : row.checkedIn().map(capped),
+                row.status() == Status.NO_SHOW
+                        ? Optional.empty()
+                        : row.checkedIn().map(capped),
                 row.sourceId().filter(id -> !id.isEmpty()).or(() -> Optional.of(id(reservation))),
                 new Extras(
                         extras.people(), extras.continued(), extras.released().map(capped), extras.proof()));

@@ -51,8 +51,7 @@ final class KnownNames {
 
     Optional<User> user(SheetFile.Line line) {
         String id = Digits.repaired(line.cell(PeopleColumns.ID));
-        Optional<User> found =
-                withId(id).size() == 1 ? withId(id).stream().findFirst() : Optional.empty();
+        Optional<User> found = withId(id).size() == 1 ? withId(id).stream().findFirst() : Optional.empty();
         if (found.isEmpty()) {
             String why = damage(id).orElse("has no account: import the people first");
             cells.problem(line, PeopleColumns.ID, id.isEmpty() ? "the student ID is missing" : "'" + id + "' " + why);

@@ -120,7 +120,9 @@ final class LoanTable {
                 stored.title(place) + (isNewPlace ? " (new place)" : ""),
                 isNew ? Map.of() : stored.fields(place, before),
                 stored.fields(change.after(), after));
-        if (!after.equals(before)) { after.ifPresent(change.loans()::add); }
+        if (!after.equals(before)) {
+            after.ifPresent(change.loans()::add);
+        }
     }
 
     private Optional<String> whyLeftOut(LoanPlace place, LoanCells.Found loan) {

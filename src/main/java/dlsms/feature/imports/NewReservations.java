@@ -263,8 +263,10 @@ final class NewReservations {
 
     /** Copies the party size from the replaced reservation if the row sets none of the {@link Extras}. */
     private ReservationRow withKnownPartySize(ReservationRow entry) {
-        if (entry.hasPartySize() || !entry.extras().equals(Extras.NONE)) { return entry; }
-return earlier(entry)
+        if (entry.hasPartySize() || !entry.extras().equals(Extras.NONE)) {
+            return entry;
+        }
+        return earlier(entry)
                 .filter(stored -> stored.people() > 1 && stored.hasUserOf(entry))
                 .map(stored -> entry.withPeople(stored.people()))
                 .orElse(entry);

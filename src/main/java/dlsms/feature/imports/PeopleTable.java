@@ -101,8 +101,10 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
     @Override
     public Optional<String> refusal(SheetFile.Table table) {
-        if (Stream.of(NAME, FIRST, LAST).anyMatch(column -> table.columns().contains(column.name()))) { return Optional.empty(); }
-return table.ignored().stream()
+        if (Stream.of(NAME, FIRST, LAST).anyMatch(column -> table.columns().contains(column.name()))) {
+            return Optional.empty();
+        }
+        return table.ignored().stream()
                 .filter(title -> NAMES.matcher(title).find()
                         && !OTHER_NAMES.matcher(title).find())
                 .findFirst()

@@ -108,7 +108,9 @@ final class ReservationTable {
                 .map(Column::name)
                 .filter(name -> !table.columns().contains(name))
                 .toList();
-        return lacking.isEmpty() ? Optional.empty() : Optional.of("no column has the title '" + String.join("' or '", lacking) + "'");
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no column has the title '" + String.join("' or '", lacking) + "'");
     }
 
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
@@ -136,9 +138,10 @@ final class ReservationTable {
         }
         // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
-        Optional<ReservationRow> row = slot(line, zone).map(slot -> status.filter(Status::blocks).isPresent() ? untilCheckOut(line, slot, zone) : slot)
+        Optional<ReservationRow> row = slot(line, zone)
+                .map(slot -> status.filter(Status::blocks).isPresent() ? untilCheckOut(line, slot, zone) : slot)
                 .flatMap(slot -> status.map(given -> entry(line, user, seat.get(), zone, slot, given)));
-return cells.problemCount() == problems ? row : Optional.empty();
+        return cells.problemCount() == problems ? row : Optional.empty();
     }
 
     /** Ties the rows of one booking. If they were imported apart, the later one would replace the earlier one. */
@@ -282,7 +285,9 @@ return cells.problemCount() == problems ? row : Optional.empty();
         if (slot.start().isBefore(Instant.EPOCH)) {
             return Optional.of("lies before 1970");
         }
-        return people.isEmpty() && slot.end().isAfter(now) ? Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete") : Optional.empty();
+        return people.isEmpty() && slot.end().isAfter(now)
+                ? Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete")
+                : Optional.empty();
     }
 
     private Optional<LocalDate> day(SheetFile.Line line) {

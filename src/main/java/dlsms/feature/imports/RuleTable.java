@@ -115,8 +115,12 @@ final class RuleTable {
             return Optional.of("no column has the title 'value'");
         }
         boolean isComplete = TARGET.stream().map(Column::name).allMatch(table.columns()::contains);
-        if (isComplete) { return Optional.empty(); }
-return table.lines().stream().flatMap(line -> line.others().keySet().stream()).findFirst()
+        if (isComplete) {
+            return Optional.empty();
+        }
+        return table.lines().stream()
+                .flatMap(line -> line.others().keySet().stream())
+                .findFirst()
                 .map(title -> "the unknown column '" + title + "' may say where the rules apply: map or ignore it");
     }
 

@@ -149,12 +149,14 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
 
     @Override
     public Optional<String> refusal(SheetFile.Table table) {
-        if (table.lines().size() > ROWS_MAX) { return Optional.of("a table of seats has at most " + ROWS_MAX + " rows"); }
-return table.titles().keySet().stream()
-                        .filter(MERGED_TITLE.asMatchPredicate())
-                        .findFirst()
-                        .map(any -> "the first resource has become part of the header row: import LibreBooking's file"
-                                + " without saving it in a spreadsheet")
+        if (table.lines().size() > ROWS_MAX) {
+            return Optional.of("a table of seats has at most " + ROWS_MAX + " rows");
+        }
+        return table.titles().keySet().stream()
+                .filter(MERGED_TITLE.asMatchPredicate())
+                .findFirst()
+                .map(any -> "the first resource has become part of the header row: import LibreBooking's file"
+                        + " without saving it in a spreadsheet")
                 .or(() -> Stream.of(BRANCH, AREA)
                         .map(Column::name)
                         .filter(name -> !table.columns().contains(name))
@@ -237,10 +239,7 @@ return table.titles().keySet().stream()
                 Optional.empty(),
                 texts(line, rows));
         return new SeatCommand.SeatRow(
-                isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(),
-                branch,
-                area,
-                change);
+                isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(), branch, area, change);
     }
 
     private static SortedMap<SeatFeature, Boolean> features(SheetFile.Line line, TableRows rows) {

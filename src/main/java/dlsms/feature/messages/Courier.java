@@ -152,7 +152,9 @@ public final class Courier implements AutoCloseable {
             // Start at the current entry: events from before messages were enabled are not sent.
             propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
         }
-        return fill.forPeople() < WAITING_MAX ? fill.progress().map(known -> new Position(known, applied)) : Optional.empty();
+        return fill.forPeople() < WAITING_MAX
+                ? fill.progress().map(known -> new Position(known, applied))
+                : Optional.empty();
     }
 
     /**

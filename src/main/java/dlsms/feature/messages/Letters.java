@@ -54,9 +54,13 @@ final class Letters {
         if (message.channel() == MessageChannel.WEBHOOK) {
             return user.map(recipient -> addressed(message, recipient, message.notice()));
         }
-        if (user.isEmpty() || !Addresses.targets(user.get(), message.channel()).contains(message.target()) || isOvertaken(message.notice())) { return Optional.empty(); }
-var maker = new MessageMaker(state, Set.of(message.channel()));
-return maker.now(message.notice()).map(notice -> addressed(message, user.get(), notice));
+        if (user.isEmpty()
+                || !Addresses.targets(user.get(), message.channel()).contains(message.target())
+                || isOvertaken(message.notice())) {
+            return Optional.empty();
+        }
+        var maker = new MessageMaker(state, Set.of(message.channel()));
+        return maker.now(message.notice()).map(notice -> addressed(message, user.get(), notice));
     }
 
     /**
@@ -113,8 +117,10 @@ return maker.now(message.notice()).map(notice -> addressed(message, user.get(), 
 
     /** Returns the branch in which the user waits for the notice's period. */
     private Optional<Scope> waitlistBranch(PersonalNotice notice) {
-        if (!notice.branch().isEmpty()) { return Optional.empty(); }
-return notice.wanted()
+        if (!notice.branch().isEmpty()) {
+            return Optional.empty();
+        }
+        return notice.wanted()
                 .flatMap(wanted -> state.waitlistOf(notice.user()).stream()
                         .filter(entry -> entry.desired().equals(Optional.of(wanted.start())))
                         .findFirst())

@@ -107,8 +107,10 @@ final class MailWriter {
         Stream<Letter.Link> name = Stream.of(PlainLine.of(library.name()))
                 .filter(each -> !each.isEmpty())
                 .map(each -> new Letter.Link(each, URI.create("")));
-        Stream<Letter.Link> choices = offersChoices(letter) ? Stream.of(new Letter.Link(
-                        MessageText.words(letter).say("choose", Map.of()).orElseThrow(), choices(library))) : Stream.empty();
+        Stream<Letter.Link> choices = offersChoices(letter)
+                ? Stream.of(new Letter.Link(
+                        MessageText.words(letter).say("choose", Map.of()).orElseThrow(), choices(library)))
+                : Stream.empty();
         return Stream.concat(name, choices).toList();
     }
 

@@ -88,8 +88,10 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
 
     /** Returns the link to the draw. The ticket code is in the URL fragment, which browsers never send to a server. */
     private Optional<Letter.Link> draw(MessageWords words, LoanNews news) {
-        if (news.step() == LoanNews.Step.APPLICATION_WITHDRAWN) { return Optional.empty(); }
-return news.application()
+        if (news.step() == LoanNews.Step.APPLICATION_WITHDRAWN) {
+            return Optional.empty();
+        }
+        return news.application()
                 .map(own -> link(
                         words,
                         "draw",

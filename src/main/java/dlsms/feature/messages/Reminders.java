@@ -58,8 +58,10 @@ final class Reminders {
     }
 
     private static Stream<Reminder> ofGuests(Reservation room, Slot during, NoticeId position) {
-        if (!room.status().isOpen()) { return Stream.empty(); }
-return room.party().confirmedGuests().stream()
+        if (!room.status().isOpen()) {
+            return Stream.empty();
+        }
+        return room.party().confirmedGuests().stream()
                 .flatMap(guest ->
                         due(room, PersonalNotice.Kind.MEETING_SOON, room.slot().start(), during, position).stream()
                                 .map(reminder ->

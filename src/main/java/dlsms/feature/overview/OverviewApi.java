@@ -99,8 +99,10 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
 
     private static void addLabel(Overview.Builder message, Timetable seats, SeatId seat) {
         String key = String.valueOf(seat.value());
-        if (message.containsSeatLabels(key)) { return; }
-seats.seat(seat).ifPresent(found -> {
+        if (message.containsSeatLabels(key)) {
+            return;
+        }
+        seats.seat(seat).ifPresent(found -> {
             message.putSeatLabels(key, found.seat().label());
             if (found.seat().isRoom()) {
                 message.addGroupRoomIds(seat.value());

@@ -76,7 +76,10 @@ public final class Screens {
                 .then(fine -> gateway.read(
                         call,
                         state -> Result.of(state.places().find(typed), Refusal.BRANCH_UNKNOWN)
-                                .flatMap(place -> Result.of(state.seats().stream().anyMatch(place::has) ? Optional.of(place) : Optional.<Scope>empty(),
+                                .flatMap(place -> Result.of(
+                                        state.seats().stream().anyMatch(place::has)
+                                                ? Optional.of(place)
+                                                : Optional.<Scope>empty(),
                                         Refusal.AREA_UNKNOWN))))
                 .thenApply(result -> result.flatMap(found -> found));
     }

@@ -132,7 +132,11 @@ public final class DailyDraws {
         var times = new TreeSet<Instant>();
         for (Seat first : index.firstOfEachArea(seats).toList()) {
             Optional<Instant> time = book.drawTime(Scope.of(first), day);
-            if (time.isEmpty()) {seats.andNot(index.areaOf(first));} else if (place.has(first)) { times.add(time.get()); }
+            if (time.isEmpty()) {
+                seats.andNot(index.areaOf(first));
+            } else if (place.has(first)) {
+                times.add(time.get());
+            }
         }
         Instant now = gateway.now();
         Optional<Instant> next = Optional.ofNullable(times.higher(now));

@@ -96,8 +96,10 @@ final class SeatLists {
 
     private CompletableFuture<CachedAnswer<SeatList>> answer(Moment moment, SeatQuery asked) {
         SeatQuery query = moment.query();
-        if (!query.keepable()) { return make(moment, asked); }
-return moment.cluster()
+        if (!query.keepable()) {
+            return make(moment, asked);
+        }
+        return moment.cluster()
                 .map(id -> new CacheKey(id, query.scope(), moment.version(), query.text()))
                 .map(key -> gateway.onIo(cache.answer(key, moment.views().now(), () -> make(moment, asked))))
                 .orElseGet(() -> make(moment, asked));

@@ -163,8 +163,9 @@ public final class Seats {
         return gateway.machine()
                 .policy()
                 .refuses(window, state.calendars().at(place.orElse(typed)), now)
-                .or(() -> actor.staff() ? Optional.empty() : place
-                        .flatMap(known ->
+                .or(() -> actor.staff()
+                        ? Optional.empty()
+                        : place.flatMap(known ->
                                 BookingRuleChecks.refused(state, known, state.user(actor.user()), window, now)));
     }
 

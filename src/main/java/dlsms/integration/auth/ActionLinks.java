@@ -108,8 +108,11 @@ public final class ActionLinks {
         }
         long user = Long.parseLong(parts.group(2));
         long target = Long.parseLong(parts.group(3));
-        if (user > Integer.MAX_VALUE || target > Integer.MAX_VALUE) { return Optional.empty(); }
-return Stream.of(Action.values()).filter(action -> action.letter() == text.charAt(0))
+        if (user > Integer.MAX_VALUE || target > Integer.MAX_VALUE) {
+            return Optional.empty();
+        }
+        return Stream.of(Action.values())
+                .filter(action -> action.letter() == text.charAt(0))
                 .findFirst()
                 .map(action -> new ActionLink(
                         action, new UserId((int) user), (int) target, moment(parts.group(4)), moment(parts.group(5))));

@@ -23,11 +23,12 @@ public record RoleGroups(List<Group> groups) {
         /** Parses {@code ROLE=GROUP} or {@code ROLE@BRANCH=GROUP}. Returns empty for any other string. */
         public static Optional<Group> parse(String text) {
             String[] sides = text.strip().split("=", 2);
-            if (sides.length != 2 || sides[1].isBlank()) { return Optional.empty(); }
-String[] key = sides[0].split("@", 2);
+            if (sides.length != 2 || sides[1].isBlank()) {
+                return Optional.empty();
+            }
+            String[] key = sides[0].split("@", 2);
             Optional<String> branch = key.length == 2 ? Optional.of(key[1].strip()) : Optional.empty();
             return StaffRole.named(key[0].strip())
-                    
                     .filter(role -> branch.isEmpty()
                             || role != StaffRole.ADMINISTRATOR && !branch.get().isEmpty())
                     .map(role -> new Group(role, branch, sides[1].strip()));
@@ -39,17 +40,16 @@ String[] key = sides[0].split("@", 2);
      * groups are configured.
      */
     public Optional<Assignment> assignment(Predicate<Group> isMember) {
-        if (groups.isEmpty()) { return Optional.empty(); }
-List<Group> own = groups.stream().filter(isMember).toList();
+        if (groups.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Group> own = groups.stream().filter(isMember).toList();
         StaffRole role =
                 own.stream().map(Group::role).max(Comparator.naturalOrder()).orElse(StaffRole.MANAGER);
         List<Group> giving = own.stream().filter(group -> group.role() == role).toList();
         return Optional.of(new Assignment(
-                        role,
-                        giving.stream()
-                                .flatMap(group -> group.branch().stream())
-                                .toList(),
-                        giving.stream().anyMatch(group -> group.branch().isEmpty())))
-                ;
+                role,
+                giving.stream().flatMap(group -> group.branch().stream()).toList(),
+                giving.stream().anyMatch(group -> group.branch().isEmpty())));
     }
 }

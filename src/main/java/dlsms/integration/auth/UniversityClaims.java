@@ -152,7 +152,8 @@ public final class UniversityClaims {
     Person anybody(Optional<String> issuer, Map<String, Object> claims) throws Refused {
         String subject = first(claims, names.getOrDefault(SUBJECT, ""));
         return described(
-                subject.isEmpty() ? Optional.empty() : issuer.map(known -> new ExternalIdentity(known, subject)), claims);
+                subject.isEmpty() ? Optional.empty() : issuer.map(known -> new ExternalIdentity(known, subject)),
+                claims);
     }
 
     private Person described(Optional<ExternalIdentity> identity, Map<String, Object> claims) throws Refused {

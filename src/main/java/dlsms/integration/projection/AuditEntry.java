@@ -70,7 +70,12 @@ public record AuditEntry(
         JsonObject record = latest();
         return number(record, record.has("out_of_order") ? "id" : "place_id")
                 .or(() -> before.flatMap(old -> number(json(old), "place_id")))
-                .or(() -> event.equals(Cause.ALLOCATION_CHANGED.label()) ? Optional.ofNullable(record.get("last_change")).filter(JsonElement::isJsonPrimitive).map(change -> Integer.valueOf(change.getAsString().split(" ")[1])) : Optional.empty());
+                .or(() -> event.equals(Cause.ALLOCATION_CHANGED.label())
+                        ? Optional.ofNullable(record.get("last_change"))
+                                .filter(JsonElement::isJsonPrimitive)
+                                .map(change ->
+                                        Integer.valueOf(change.getAsString().split(" ")[1]))
+                        : Optional.empty());
     }
 
     /** Returns the allocation that the event is about. */

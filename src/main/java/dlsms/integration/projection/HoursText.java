@@ -26,7 +26,7 @@ final class HoursText {
     }
 
     private static Optional<String> text(String text) {
-        return any.isEmpty() ? Optional.empty() : Optional.of(text);
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private static String open(List<OpenSpan> open) {

@@ -93,8 +93,10 @@ final class LoanColumns {
      * could still cancel the draw.
      */
     private static Optional<Ticket> drawn(Application application) {
-        boolean isDrawn = application.status() != Application.Status.APPLIED && application.status() != Application.Status.LISTED && application.leaving().filter(left -> left.afterRound() == 0).isEmpty();
-return isDrawn ? Optional.of(application.ticket()) : Optional.empty();
+        boolean isDrawn = application.status() != Application.Status.APPLIED
+                && application.status() != Application.Status.LISTED
+                && application.leaving().filter(left -> left.afterRound() == 0).isEmpty();
+        return isDrawn ? Optional.of(application.ticket()) : Optional.empty();
     }
 
     private static String wishes(Ticket ticket) {

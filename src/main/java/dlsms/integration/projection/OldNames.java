@@ -123,7 +123,9 @@ final class OldNames {
     private void drop(Progress progress, long through) {
         Map<String, Number> range =
                 Map.of("cluster", progress.cluster(), "after", progress.after(), "through", through);
-        Optional<AuditSeals> seals = progress.cluster() == ownCluster ? seal.map(own -> new AuditSeals(handle, ownCluster, own)) : Optional.empty();
+        Optional<AuditSeals> seals = progress.cluster() == ownCluster
+                ? seal.map(own -> new AuditSeals(handle, ownCluster, own))
+                : Optional.empty();
         List<Long> sound = seals.map(own -> own.sound(handle.createQuery(SEALED).bindMap(range)))
                 .orElse(List.of());
         for (String sql : List.of(FORGET, NOTIFICATIONS, DONE)) {

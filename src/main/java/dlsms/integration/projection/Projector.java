@@ -323,7 +323,8 @@ final class Projector implements AutoCloseable {
         boolean leads = state != ProjectionState.STANDBY;
         standing = new Situation(
                 state,
-                leads ? known.or(standing::position) : Optional.empty(), leads ? standing.waitsSince() : Optional.empty(),
+                leads ? known.or(standing::position) : Optional.empty(),
+                leads ? standing.waitsSince() : Optional.empty(),
                 failingSince,
                 problem);
     }

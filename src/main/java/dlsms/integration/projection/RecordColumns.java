@@ -265,7 +265,10 @@ final class RecordColumns {
                         LibraryDetail.TERMS_URL)
                 .map(detail -> new Column<PlaceDetails>(
                                 detail.field(),
-                                place -> place.isAudited() ? Optional.ofNullable(place.library().get(detail)).map(Cells::text) : Optional.empty())
+                                place -> place.isAudited()
+                                        ? Optional.ofNullable(place.library().get(detail))
+                                                .map(Cells::text)
+                                        : Optional.empty())
                         .auditedOnlyIf(PlaceDetails::isAudited));
         Stream<Column<PlaceDetails>> languages = Stream.of(
                 new Column<PlaceDetails>(

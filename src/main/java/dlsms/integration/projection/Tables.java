@@ -49,7 +49,7 @@ final class Tables implements AutoCloseable {
             working = connections;
             if (!closed) {
                 var views = new Views(pending[pending.length - 1].getVersion());
-flyway(connections).callbacks(views).load().migrate();
+                flyway(connections).callbacks(views).load().migrate();
             }
         }
         LOG.info("event=projection-tables-updated migrations={}", pending.length);

@@ -242,7 +242,9 @@ public final class HolidayFile {
     private Set<LocalDate> begins(VEvent event, LocalDate first) {
         var recurring = new RecurringDays(window, budget);
         Set<LocalDate> begins = new TreeSet<>(Set.of(first));
-        if (event.getRecurrenceId() == null) { value(event.getRecurrenceRule()).ifPresent(rule -> recurring.expand(rule, first, begins::add)); }
+        if (event.getRecurrenceId() == null) {
+            value(event.getRecurrenceRule()).ifPresent(rule -> recurring.expand(rule, first, begins::add));
+        }
         event.getRecurrenceDates()
                 .forEach(added -> Stream.concat(
                                 added.getDates().stream(),

@@ -114,9 +114,13 @@ public final class TimeCells {
             return one.stream().toList();
         }
         Optional<DayOfWeek> first = DayNames.weekday(range.group(1));
-Optional<DayOfWeek> last = DayNames.weekday(range.group(2));
-if (first.isEmpty() || last.isEmpty()) { return List.of(); }
-return Stream.iterate(first.get(), day -> day.plus(1)).limit(Math.floorMod(last.get().getValue() - first.get().getValue(), 7) + 1L).toList();
+        Optional<DayOfWeek> last = DayNames.weekday(range.group(2));
+        if (first.isEmpty() || last.isEmpty()) {
+            return List.of();
+        }
+        return Stream.iterate(first.get(), day -> day.plus(1))
+                .limit(Math.floorMod(last.get().getValue() - first.get().getValue(), 7) + 1L)
+                .toList();
     }
 
     /**

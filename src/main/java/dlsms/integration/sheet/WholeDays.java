@@ -63,8 +63,11 @@ record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEa
                         ? until.flatMap(to -> between(utc(start), utc(start).plus(Duration.between(from, to))))
                                 .filter(WholeDays::isExact)
                         : Optional.empty())
-                .or(() -> saysAllDay(event) ? until.map(to -> new WholeDays(
-                                nearest(from), Math.max(1, ChronoUnit.DAYS.between(nearest(from), nearest(to))))) : Optional.empty()).or(() -> local);
+                .or(() -> saysAllDay(event)
+                        ? until.map(to -> new WholeDays(
+                                nearest(from), Math.max(1, ChronoUnit.DAYS.between(nearest(from), nearest(to)))))
+                        : Optional.empty())
+                .or(() -> local);
     }
 
     private static Optional<WholeDays> between(LocalDateTime from, LocalDateTime to) {

@@ -235,7 +235,9 @@ public final class DirectCalls {
 
         @Override
         public void ready() {
-            if (!isOver) { listener.ifPresent(Listener::onReady); }
+            if (!isOver) {
+                listener.ifPresent(Listener::onReady);
+            }
         }
 
         @Override

@@ -96,7 +96,9 @@ class LotProperties {
                     .takeWhile(wish -> wish != old)
                     .filter(free::contains)
                     .findFirst()
-                    .or(() -> old == Placement.NONE && ticket.anyOther() ? free.stream().findFirst() : Optional.empty());
+                    .or(() -> old == Placement.NONE && ticket.anyOther()
+                            ? free.stream().findFirst()
+                            : Optional.empty());
             if (better.isPresent()) {
                 places[at] = better.get();
                 free.remove(better.get());
@@ -118,7 +120,11 @@ class LotProperties {
                 .toList();
         int[] first = Placement.fill(withoutPlaces(tickets), places);
         List<Claim> staying = new ArrayList<>();
-for (int at = 0; at < first.length; at++) { if (dice.nextInt(3) > 0) { staying.add(new Claim(tickets.get(at), first[at])); } }
+        for (int at = 0; at < first.length; at++) {
+            if (dice.nextInt(3) > 0) {
+                staying.add(new Claim(tickets.get(at), first[at]));
+            }
+        }
         var free = new ArrayList<>(places);
         free.removeAll(staying.stream().map(Claim::place).toList());
         assertThat(Placement.fill(staying, free))

@@ -135,11 +135,14 @@ public final class DailyDrawGenerator implements CommandGenerator {
     }
 
     private SeatPreference preference() {
-        if (dice.nextInt(4) == 0) { return SeatPreference.of(seat()); }
-Scope place = place();
-List<String> features = dice.nextInt(4) == 0 ? List.of("power") : List.of();
-SeatId near = seat();
-return new SeatPreference(Optional.empty(), place, features, dice.nextBoolean() ? Optional.of(near) : Optional.empty());
+        if (dice.nextInt(4) == 0) {
+            return SeatPreference.of(seat());
+        }
+        Scope place = place();
+        List<String> features = dice.nextInt(4) == 0 ? List.of("power") : List.of();
+        SeatId near = seat();
+        return new SeatPreference(
+                Optional.empty(), place, features, dice.nextBoolean() ? Optional.of(near) : Optional.empty());
     }
 
     private Scope place() {

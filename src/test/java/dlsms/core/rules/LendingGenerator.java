@@ -170,12 +170,22 @@ public final class LendingGenerator implements CommandGenerator {
         LoanPlace place = book.place(dice.nextInt(9))
                 .orElse(new LoanPlace(0, "Main", "Attic", "C2", LoanPlace.Kind.CARREL, Optional.empty(), false));
         List<Loan> chosen = new ArrayList<>();
-for (Loan loan : book.loansAt(place.number()).toList()) { if (dice.nextBoolean()) { chosen.add(loan); } }
-Optional<Loan> corrected = !chosen.isEmpty() && dice.nextBoolean() ? Optional.of(chosen.getFirst()) : Optional.empty();
-var user = corrected.map(Loan::user).orElseGet(this::student);
-var days = dice.nextInt(5) == 0 ? Term.days(now, -9, -2) : days(now);
-var key = new ImportLoans.Key("", dice.nextInt(4) == 0);
-var row = new ImportLoans.Row(corrected.map(Loan::number).orElse(0), user, days, 30, dice.nextBoolean() ? Optional.of(key) : Optional.empty());
+        for (Loan loan : book.loansAt(place.number()).toList()) {
+            if (dice.nextBoolean()) {
+                chosen.add(loan);
+            }
+        }
+        Optional<Loan> corrected =
+                !chosen.isEmpty() && dice.nextBoolean() ? Optional.of(chosen.getFirst()) : Optional.empty();
+        var user = corrected.map(Loan::user).orElseGet(this::student);
+        var days = dice.nextInt(5) == 0 ? Term.days(now, -9, -2) : days(now);
+        var key = new ImportLoans.Key("", dice.nextInt(4) == 0);
+        var row = new ImportLoans.Row(
+                corrected.map(Loan::number).orElse(0),
+                user,
+                days,
+                30,
+                dice.nextBoolean() ? Optional.of(key) : Optional.empty());
         return new ImportLoans.Item(
                 place.withOutOfOrder(dice.nextInt(8) == 0),
                 List.of(row),

@@ -92,7 +92,7 @@ final class RuleSteps {
                 .forEach(drawn::add);
         LocalDate first = drawn.today.plusDays(random.nextInt(-1, 2));
         var period = new RuleTerms.Days(first, first.plusDays(random.nextInt(3)));
-Optional<RuleTerms.Days> days = random.nextInt(7) == 0 ? Optional.of(period) : Optional.empty();
+        Optional<RuleTerms.Days> days = random.nextInt(7) == 0 ? Optional.of(period) : Optional.empty();
         var scope = new Scope(
                 random.nextInt(8) == 0 ? "" : NewerCommands.branch(step),
                 "",

@@ -70,7 +70,9 @@ class StayProperties {
                 notice.replaces()
                         .ifPresent(old ->
                                 assertThat(all.get(old).status().isOpen()).isFalse());
-                if (!notice.kind().isOnlyForWebhooks()) { notice.reservation().ifPresent(each -> told.put(new Reader(notice.user(), each.stayId()), each)); }
+                if (!notice.kind().isOnlyForWebhooks()) {
+                    notice.reservation().ifPresent(each -> told.put(new Reader(notice.user(), each.stayId()), each));
+                }
             }
             var stays = new TreeMap<ReservationId, Reservation>();
             all.values().forEach(each -> stays.put(each.stayId(), each));

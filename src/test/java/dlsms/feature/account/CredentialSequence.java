@@ -267,7 +267,9 @@ final class CredentialSequence implements AutoCloseable {
     /** Returns empty if the token doesn't open its account. */
     private Optional<String> permissions(Token token) {
         HttpResponse<String> response = holder(token).send("GET /v1/users/me", "");
-        return response.statusCode() == 200 ? Optional.of(WebNode.json(response).get("permissions").toString()) : Optional.empty();
+        return response.statusCode() == 200
+                ? Optional.of(WebNode.json(response).get("permissions").toString())
+                : Optional.empty();
     }
 
     private Optional<JsonObject> call(JsonCalls caller, String call, String body) {

@@ -1,6 +1,5 @@
 package dlsms.feature.messages;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.MessageCodec;
@@ -10,6 +9,7 @@ import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.state.MessageQueue;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.MessagePriority;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,7 +46,9 @@ class MessagePriorityTest {
         var limit = new HourlyLimit(5_000, () -> 0);
 
         assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.URGENT)
-                        .map(priority -> Stream.generate(() -> limit.take(priority)).limit(5_200).filter(Duration::isZero)
+                        .map(priority -> Stream.generate(() -> limit.take(priority))
+                                .limit(5_200)
+                                .filter(Duration::isZero)
                                 .count()))
                 .containsExactly(3_500L, 1_000L, 500L);
     }

@@ -100,7 +100,9 @@ public final class SampleLetters {
                 Reservation.Status.CONFIRMED,
                 NOW.minus(Duration.ofDays(1)),
                 Optional.empty(),
-                kind == PersonalNotice.Kind.REPORTED_EMPTY ? Optional.of(TIME.start().plus(Duration.ofMinutes(15))) : Optional.empty(),
+                kind == PersonalNotice.Kind.REPORTED_EMPTY
+                        ? Optional.of(TIME.start().plus(Duration.ofMinutes(15)))
+                        : Optional.empty(),
                 ReservationDetails.USUAL);
         Optional<Instant> until = switch (kind) {
             case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));
@@ -108,12 +110,23 @@ public final class SampleLetters {
             case PAUSED, PAUSED_HERE, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
             default -> Optional.empty();
         };
-        Optional<Slot> wanted = switch (kind) { case LENT_SEAT_CLOSED -> Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10)))); case CLOSED_THEN -> Optional.of(TIME); default -> Optional.empty(); };
-return new PersonalNotice(new NoticeId(number, 1), new UserId(7), kind, NOW, isReserved ? Optional.of(reservation) : Optional.empty(),
+        Optional<Slot> wanted = switch (kind) {
+            case LENT_SEAT_CLOSED ->
+                Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))));
+            case CLOSED_THEN -> Optional.of(TIME);
+            default -> Optional.empty();
+        };
+        return new PersonalNotice(
+                new NoticeId(number, 1),
+                new UserId(7),
+                kind,
+                NOW,
+                isReserved ? Optional.of(reservation) : Optional.empty(),
                 isAboutSeat ? Optional.of(new SeatId(5)) : Optional.empty(),
                 until,
                 kind == PersonalNotice.Kind.SEAT_FREE ? Optional.of(NOW) : Optional.empty(),
-                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason, wanted,
+                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason,
+                wanted,
                 Optional.empty());
     }
 }

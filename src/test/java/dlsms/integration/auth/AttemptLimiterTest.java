@@ -1,6 +1,5 @@
 package dlsms.integration.auth;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.integration.auth.AttemptLimiter.Limit;
@@ -10,6 +9,7 @@ import dlsms.net.gate.CallerAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that password guessing is throttled without affecting legitimate users. */
@@ -49,7 +49,10 @@ class AttemptLimiterTest {
 
     @Test
     void repeatedFailuresForAnAccountAreRefusedWithARetryTime() {
-        assertThat(Stream.generate(() -> fails("S1", ELSEWHERE)).limit(50).filter(failed -> failed).count())
+        assertThat(Stream.generate(() -> fails("S1", ELSEWHERE))
+                        .limit(50)
+                        .filter(failed -> failed)
+                        .count())
                 .isEqualTo(Limit.LOGIN_FAILURES.atOnce());
         Refused refused = refused("S1", ELSEWHERE);
         assertThat(refused.limit()).isEqualTo(Limit.LOGIN_FAILURES);

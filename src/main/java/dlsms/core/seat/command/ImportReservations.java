@@ -117,8 +117,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
                     status == Reservation.Status.NO_SHOW ? extras.released() : Optional.empty(),
                     extras.details(status)
                             .withUncounted(true)
-                            .withSource(sourceId.map(id ->
-                                    new ImportSource(id, status.isOpen() ? Optional.of(slot.end()) : Optional.empty()))));
+                            .withSource(sourceId.map(id -> new ImportSource(
+                                    id, status.isOpen() ? Optional.of(slot.end()) : Optional.empty()))));
         }
 
         /** Returns whether both rows describe the same reservation. */

@@ -23,7 +23,8 @@ public final class Calendars {
     private Calendars(PlaceTable<OpeningHours> set) {
         this.set = set;
         set.all().forEach(each -> calendars.put(each.scope(), calendar(set.nearestFirst(each.scope()))));
-        this.everywhere = calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
+        this.everywhere =
+                calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
     }
 
     private static Calendar calendar(List<OpeningHours> near) {

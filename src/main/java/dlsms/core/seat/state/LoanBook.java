@@ -173,7 +173,11 @@ public final class LoanBook {
     private void schedule(Loan loan, KeptNames names) {
         Optional.ofNullable(loanChores.remove(loan.number())).ifPresent(chores::remove);
         boolean isKeyWatched = loan.key().isOut() && settings.watchesKeys;
-        Calendar calendar = isKeyWatched ? place(loan.place()).map(place -> settings.calendars.at(new Scope(place.branch(), ""))).orElse(Calendar.ALWAYS) : Calendar.ALWAYS;
+        Calendar calendar = isKeyWatched
+                ? place(loan.place())
+                        .map(place -> settings.calendars.at(new Scope(place.branch(), "")))
+                        .orElse(Calendar.ALWAYS)
+                : Calendar.ALWAYS;
         LoanChore.of(loan, names, isKeyWatched && next(loan).isPresent(), calendar)
                 .ifPresent(chore -> {
                     loanChores.put(loan.number(), chore);

@@ -58,14 +58,19 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
             return Optional.of(new LoanChore(loan.end().minus(LoanLimits.ENDS_SOON), Kind.TELL_END, loan.number()));
         }
         LoanKey key = loan.key();
-        if (key.isOut()) { if (!key.isToBring() || key.reminded().size() >= LoanLimits.KEY_REMINDERS_MAX) { return Optional.empty(); }
-Instant due = key.reminded().isEmpty()
+        if (key.isOut()) {
+            if (!key.isToBring() || key.reminded().size() >= LoanLimits.KEY_REMINDERS_MAX) {
+                return Optional.empty();
+            }
+            Instant due = key.reminded().isEmpty()
                     ? loan.end().plus(FIRST_REMINDER)
-                    : key.reminded().getLast().plus(NEXT_REMINDER); return Optional.of(new LoanChore(calendar.openFor(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()));
+                    : key.reminded().getLast().plus(NEXT_REMINDER);
+            return Optional.of(new LoanChore(
+                    calendar.openFor(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()));
         }
         Instant settled = Collections.max(List.of(loan.end(), key.since()));
         Optional<Instant> anonymizeAt = loan.owner().isPresent() ? anonymizeAt(settled, names) : Optional.empty();
-return Optional.of(anonymizeAt
+        return Optional.of(anonymizeAt
                 .map(due -> new LoanChore(due, Kind.FORGET_HOLDER, loan.number()))
                 .orElseGet(() -> new LoanChore(settled.plus(LoanLimits.KEPT), Kind.DELETE_LOAN, loan.number())));
     }
@@ -82,13 +87,17 @@ return Optional.of(anonymizeAt
         int number = allocation.number();
         DrawProgress draw = allocation.draw();
         if (allocation.cancelled().isPresent()) {
-            return applications.count(Status.ACCEPTED, Status.LEFT) < applications.size() ? Optional.of(new LoanChore(allocation.cancelled().get().time(), Kind.TELL_CANCELLED, number)) : Optional.empty();
+            return applications.count(Status.ACCEPTED, Status.LEFT) < applications.size()
+                    ? Optional.of(new LoanChore(allocation.cancelled().get().time(), Kind.TELL_CANCELLED, number))
+                    : Optional.empty();
         }
         if (draw.freeze().isEmpty()) {
             return Optional.of(new LoanChore(allocation.terms().applyUntil(), Kind.FREEZE, number));
         }
         if (draw.drawn().isEmpty()) {
-            return applications.count(Status.APPLIED) > 0 ? Optional.of(new LoanChore(draw.freeze().get().time(), Kind.TELL_LIST, number)) : Optional.empty();
+            return applications.count(Status.APPLIED) > 0
+                    ? Optional.of(new LoanChore(draw.freeze().get().time(), Kind.TELL_LIST, number))
+                    : Optional.empty();
         }
         if (applications.count(Status.APPLIED, Status.LISTED) > 0) {
             return Optional.of(new LoanChore(draw.drawn().get().time(), Kind.TELL_WAITING, number));
@@ -100,11 +109,15 @@ return Optional.of(anonymizeAt
                 .map(due -> new LoanChore(due, Kind.END_OFFERS, number));
     }
 
-    private static Optional<LoanChore> forgetApplicants(Allocation allocation, Applications applications, KeptNames names) {
-Optional<Instant> due = anonymizeAt(allocation.end(), names);
-return due.isPresent() && applications.named().findAny().isPresent() ? Optional.of(new LoanChore(due.get(), Kind.FORGET_APPLICANTS, allocation.number())) : Optional.empty(); }
+    private static Optional<LoanChore> forgetApplicants(
+            Allocation allocation, Applications applications, KeptNames names) {
+        Optional<Instant> due = anonymizeAt(allocation.end(), names);
+        return due.isPresent() && applications.named().findAny().isPresent()
+                ? Optional.of(new LoanChore(due.get(), Kind.FORGET_APPLICANTS, allocation.number()))
+                : Optional.empty();
+    }
 
-/** Returns when the record must be anonymized, or empty if it is deleted before then. */
+    /** Returns when the record must be anonymized, or empty if it is deleted before then. */
     private static Optional<Instant> anonymizeAt(Instant end, KeptNames names) {
         return names.days() == 0 || names.days() >= LoanLimits.KEPT.toDays()
                 ? Optional.empty()
