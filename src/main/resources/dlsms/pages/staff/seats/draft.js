@@ -94,8 +94,9 @@ export class Draft {
   convert(how) {
     const { cell } = this;
     const versions = new Map([this.items, this.saved, ...this.before, ...this.after].map((items) => [items,
-      items.map(how).map((each) => (each.kind !== 'SEAT' ? each : { ...each, width: cell, height: cell,
-        x: each.x + (each.width - cell) / 2, y: each.y + (each.height - cell) / 2 }))]));
+      items.map(how).map((each) => (each.kind !== 'SEAT' ? each : {
+        ...each, width: cell, height: cell, x: each.x + (each.width - cell) / 2, y: each.y + (each.height - cell) / 2,
+      }))]));
     const converted = (/** @type {Item[]} */ items) => versions.get(items) ?? items;
     Object.assign(this, { items: converted(this.items), saved: converted(this.saved),
       before: this.before.map(converted), after: this.after.map(converted) });
