@@ -66,13 +66,15 @@ final class CredentialCodec {
                                 Micros.toInstant(key.getCreated()),
                                 Micros.toInstant(key.getUntil())))
                         .toList(),
-                Optional.of(record.getSecondFactor())
-                        .filter(any -> record.hasSecondFactor())
-                        .map(factor -> new SecondFactor(
-                                factor.getSeed(),
-                                factor.getLastStep(),
-                                factor.getFailures(),
-                                Micros.toInstant(factor.getLockedUntil()))));
+                record.hasSecondFactor() ? Optional.of(decode(record.getSecondFactor())) : Optional.empty());
+    }
+
+    private static SecondFactor decode(dlsms.wire.command.AccountSecurity.SecondFactor factor) {
+        return new SecondFactor(
+                factor.getSeed(),
+                factor.getLastStep(),
+                factor.getFailures(),
+                Micros.toInstant(factor.getLockedUntil()));
     }
 
     static Command.Builder put(Command.Builder target, CredentialCommand command) {

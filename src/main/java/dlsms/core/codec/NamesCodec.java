@@ -13,12 +13,13 @@ import dlsms.core.seat.value.WaitlistId;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.DropNames;
 import dlsms.wire.command.Event;
+import dlsms.wire.command.KeepNames;
 import dlsms.wire.command.RetentionSet;
-import dlsms.wire.command.SetRetention;
 import dlsms.wire.command.TotalsRecord;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,7 +31,7 @@ public final class NamesCodec {
     static void put(Command.Builder target, NamesCommand command) {
         switch (command) {
             case NamesCommand.KeepNames(int days) ->
-                target.setKeepNames(SetRetention.newBuilder().setDays(days));
+                target.setKeepNames(KeepNames.newBuilder().setDays(days));
             case NamesCommand.DropNames drop -> {
                 DropNames.Builder encoded = encode(drop.before(), drop.reservations(), drop.waitlist());
                 drop.users().forEach(user -> encoded.addUserIds(user.value()));
@@ -113,9 +114,11 @@ public final class NamesCodec {
     public static DayTotals decode(TotalsRecord record) {
         SortedMap<Figure, SortedMap<Integer, Long>> figures = new TreeMap<>();
         for (TotalsRecord.Series series : record.getSeriesList()) {
-            Figure figure = Figure.of(series.getFigure())
-                    .filter(any -> series.getKeyStepsCount() == series.getAmountsCount())
-                    .orElseThrow(() -> new CorruptDataException("figure " + series.getFigure() + " can't be read"));
+            Optional<Figure> known = Figure.of(series.getFigure());
+            if (known.isEmpty() || series.getKeyStepsCount() != series.getAmountsCount()) {
+                throw new CorruptDataException("figure " + series.getFigure() + " can't be read");
+            }
+            Figure figure = known.get();
             SortedMap<Integer, Long> amounts = new TreeMap<>();
             int key = 0;
             for (int at = 0; at < series.getAmountsCount(); at++) {

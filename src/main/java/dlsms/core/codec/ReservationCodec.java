@@ -14,7 +14,6 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.ChangeEnd;
-import dlsms.wire.command.CheckIn;
 import dlsms.wire.command.Move;
 import dlsms.wire.command.ReportProblem;
 import dlsms.wire.command.ReservationRecord;
@@ -22,6 +21,7 @@ import dlsms.wire.command.ReservationStatus;
 import dlsms.wire.command.Reserve;
 import dlsms.wire.command.ReserveSeveral;
 import dlsms.wire.command.SitDown;
+import dlsms.wire.command.Undo;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -223,14 +223,14 @@ public final class ReservationCodec {
                 PresenceCodec.proof(command.getProof()));
     }
 
-    static CheckIn encode(SeatCommand.Undo command) {
-        return CheckIn.newBuilder()
+    static Undo encode(SeatCommand.Undo command) {
+        return Undo.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setProof(PresenceCodec.encode(command.proof()))
                 .build();
     }
 
-    static SeatCommand decodeUndo(CheckIn command) {
+    static SeatCommand decode(Undo command) {
         return new SeatCommand.Undo(
                 new ReservationId(command.getReservationId()), PresenceCodec.proof(command.getProof()));
     }

@@ -18,7 +18,6 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.AcceptTranslatedTerms;
-import dlsms.wire.command.AccountList;
 import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
 import dlsms.wire.command.ChooseMessages;
@@ -29,7 +28,9 @@ import dlsms.wire.command.ImportUsers;
 import dlsms.wire.command.ImportedUser;
 import dlsms.wire.command.LinkPerson;
 import dlsms.wire.command.MarkAddress;
+import dlsms.wire.command.NoteExport;
 import dlsms.wire.command.Register;
+import dlsms.wire.command.RenewCalendar;
 import dlsms.wire.command.SetCode;
 import dlsms.wire.command.SetTerms;
 import dlsms.wire.command.UserRecord;
@@ -116,10 +117,12 @@ public final class UserCodec {
                 List.copyOf(NamedFieldCodec.flags(standing).keySet()),
                 standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
-                Optional.of(standing.getCode())
-                        .filter(any -> standing.hasCode())
-                        .map(code -> new OneTimeCode(
-                                code.getHash(), Micros.toInstant(code.getUntil()), code.getByFullStaff())),
+                standing.hasCode()
+                        ? Optional.of(new OneTimeCode(
+                                standing.getCode().getHash(),
+                                Micros.toInstant(standing.getCode().getUntil()),
+                                standing.getCode().getByFullStaff()))
+                        : Optional.empty(),
                 ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
                 new AccountAccess(
                         standing.hasAssignment()
@@ -206,13 +209,13 @@ public final class UserCodec {
 
     private static UserChange change(ChangeUser change) {
         return new UserChange(
-                Optional.of(change.getName()).filter(any -> change.hasName()),
-                Optional.of(Role.of(change.getStaff(), change.getOperator())).filter(any -> change.hasStaff()),
+                change.hasName() ? Optional.of(change.getName()) : Optional.empty(),
+                change.hasStaff() ? Optional.of(Role.of(change.getStaff(), change.getOperator())) : Optional.empty(),
                 NamedFieldCodec.read(ProfileField.values(), change),
                 NamedFieldCodec.flags(change),
                 change.getForgive(),
-                Optional.of(decode(change.getBranches())).filter(any -> change.hasBranches()),
-                Optional.of(change.getStudentId()).filter(any -> change.hasStudentId()),
+                change.hasBranches() ? Optional.of(decode(change.getBranches())) : Optional.empty(),
+                change.hasStudentId() ? Optional.of(change.getStudentId()) : Optional.empty(),
                 change.getUnlink());
     }
 
@@ -329,7 +332,7 @@ public final class UserCodec {
                                 .setVersion(version)
                                 .setLanguage(language));
             case PrivacyCommand.RenewCalendar(UserId user) ->
-                target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
+                target.setRenewCalendar(RenewCalendar.newBuilder().addUserIds(user.value()));
             case PrivacyCommand.EndSession end -> {
                 var encoded =
                         EndSession.newBuilder().setUserId(end.user().value()).setSignIn(Micros.of(end.signIn()));
@@ -337,7 +340,7 @@ public final class UserCodec {
                 yield target.setEndSession(encoded);
             }
             case PrivacyCommand.NoteExport(Optional<UserId> user, String table) ->
-                target.setNoteExport(AccountList.newBuilder()
+                target.setNoteExport(NoteExport.newBuilder()
                         .setTable(table)
                         .addAllUserIds(user.map(UserId::value).stream().toList()));
         };

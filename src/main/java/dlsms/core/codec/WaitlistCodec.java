@@ -9,6 +9,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.WaitlistId;
 import dlsms.wire.command.JoinWaitlist;
+import dlsms.wire.command.StoredNeeds;
 import dlsms.wire.command.WaitlistRecord;
 import java.util.Optional;
 
@@ -52,17 +53,21 @@ final class WaitlistCodec {
                 ValueCodec.optional(entry.hasEnd(), entry.getEnd()),
                 Micros.toInstant(entry.getCreated()),
                 ValueCodec.optional(entry.hasNotified(), entry.getNotified()),
-                Optional.of(entry.getOffer())
-                        .filter(any -> entry.hasOffer())
-                        .map(offer -> new Offer(
-                                new SeatId(offer.getSeatId()),
-                                ValueCodec.decode(offer.getSlot()),
-                                Micros.toInstant(offer.getUntil()),
-                                offer.getHeld())),
+                entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(),
                 entry.getArea(),
-                Optional.of(entry.getNeeds())
-                        .filter(any -> entry.hasNeeds())
-                        .map(needs -> new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms())));
+                entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty());
+    }
+
+    private static Offer decode(dlsms.wire.command.Offer offer) {
+        return new Offer(
+                new SeatId(offer.getSeatId()),
+                ValueCodec.decode(offer.getSlot()),
+                Micros.toInstant(offer.getUntil()),
+                offer.getHeld());
+    }
+
+    private static SeatNeeds decode(StoredNeeds needs) {
+        return new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms());
     }
 
     static JoinWaitlist encode(SeatCommand.JoinWaitlist command) {

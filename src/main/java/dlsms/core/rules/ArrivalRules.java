@@ -369,15 +369,18 @@ final class ArrivalRules {
                         : Collections.min(List.of(
                                 presentSince(context, arrival.proof(), away),
                                 checkInOfStay(context, away).orElseThrow())));
-        return deadlines
+        boolean isInTime = deadlines
                 .extended(context, away)
                 .checkInDeadline()
                 .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
-                .filter(any -> context.now().isBefore(away.slot().end()))
-                .map(any -> SeatEvent.Changed.updated(
-                        Cause.CAME_BACK,
-                        away,
-                        arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
+                .isPresent();
+        if (!isInTime || !context.now().isBefore(away.slot().end())) {
+            return Optional.empty();
+        }
+        return Optional.of(SeatEvent.Changed.updated(
+                Cause.CAME_BACK,
+                away,
+                arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
     }
 
     /**

@@ -12,6 +12,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,18 +33,12 @@ final class UndoRules {
 
     Decision undo(RuleContext context, SeatCommand.Undo command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_UNDO, status -> false);
-        return reservations.change(
-                context,
-                command.reservation(),
-                wrong,
-                old -> old.details()
-                        .stay()
-                        .resumableUntil()
-                        .filter(context.now()::isBefore)
-                        .filter(any -> canFollow(context, old))
-                        .map(end ->
-                                resume(context, old, context.rest(old.until(end).slot()), command.proof()))
-                        .orElseGet(() -> Decision.of(Refusal.CANNOT_UNDO.rejected())));
+        return reservations.change(context, command.reservation(), wrong, old -> {
+            Optional<Instant> end = old.details().stay().resumableUntil().filter(context.now()::isBefore);
+            return end.isPresent() && canFollow(context, old)
+                    ? resume(context, old, context.rest(old.until(end.get()).slot()), command.proof())
+                    : Decision.of(Refusal.CANNOT_UNDO.rejected());
+        });
     }
 
     /**

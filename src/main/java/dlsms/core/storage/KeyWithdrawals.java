@@ -135,7 +135,7 @@ final class KeyWithdrawals {
                 .orElse(standing);
         return signedOut
                 .with(limitedTo(signedOut.access(), later.access()))
-                .with(standing.code().filter(code -> later.code().equals(standing.code())))
+                .with(later.code().equals(standing.code()) ? standing.code() : Optional.empty())
                 .withSubscriptions(standing.subscriptions().stream()
                         .filter(each -> later.subscriptions().stream()
                                 .anyMatch(kept -> kept.keys().equals(each.keys())))

@@ -77,9 +77,9 @@ public final class Screens {
                         call,
                         state -> Result.of(state.places().find(typed), Refusal.BRANCH_UNKNOWN)
                                 .flatMap(place -> Result.of(
-                                        Optional.of(place)
-                                                .filter(any ->
-                                                        state.seats().stream().anyMatch(place::has)),
+                                        state.seats().stream().anyMatch(place::has)
+                                                ? Optional.of(place)
+                                                : Optional.<Scope>empty(),
                                         Refusal.AREA_UNKNOWN))))
                 .thenApply(result -> result.flatMap(found -> found));
     }

@@ -9,6 +9,7 @@ import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.state.MessageQueue;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.MessagePriority;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,8 +46,9 @@ class MessagePriorityTest {
         var limit = new HourlyLimit(5_000, () -> 0);
 
         assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.URGENT)
-                        .map(priority -> IntStream.range(0, 5_200)
-                                .filter(any -> limit.take(priority).isZero())
+                        .map(priority -> Stream.generate(() -> limit.take(priority))
+                                .limit(5_200)
+                                .filter(Duration::isZero)
                                 .count()))
                 .containsExactly(3_500L, 1_000L, 500L);
     }
