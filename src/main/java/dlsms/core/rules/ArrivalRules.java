@@ -100,14 +100,13 @@ final class ArrivalRules {
         AccountStanding standing = user.get().standing();
         Optional<Passage> latest = standing.history().passage();
         if (!latest.stream().allMatch(passage::isNewerThan)) {
-            boolean counts = latest.get().isNewerThan(passage) && context.has(Behaviour.UNORDERED_PASSAGES);
+            boolean counts =
+                    passage.entered() && latest.get().isNewerThan(passage) && context.has(Behaviour.UNORDERED_PASSAGES);
             var done = new DoneSoFar();
             List<SeatEvent> effects = new ArrayList<>();
-            if (counts && passage.entered()) {
+            if (counts) {
                 effects.addAll(enteredEarlier(context, command, latest.get(), done));
                 effects.addAll(RemovedGuests.passed(context, command.user(), passage, Stream.empty(), done));
-            } else if (counts) {
-                effects.addAll(leftEarlier(context, command, latest.get(), done));
             }
             return new Decision(
                     effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changed(effects)),
@@ -200,23 +199,6 @@ final class ArrivalRules {
             }
         }
         return List.copyOf(events);
-    }
-
-    /**
-     * Applies an exit that a gate reports after a later passage. It can show that a host had left a room to the guests,
-     * if the room was released before that passage.
-     */
-    private List<SeatEvent> leftEarlier(
-            RuleContext context, PresenceCommand.PassGate command, Passage latest, DoneSoFar done) {
-        Passage exit = command.passage();
-        List<Reservation> released = known(context, command).stream()
-                .filter(each -> each.status() == Status.COMPLETED && each.slot().end().isBefore(latest.time()))
-                .toList();
-        List<SeatEvent> events = new ArrayList<>();
-        released.forEach(room -> PartyPresence.leftBeforeReport(context, room, command.user(), exit.time(), done)
-                .ifPresent(events::add));
-        events.addAll(RemovedGuests.passed(context, command.user(), exit, released.stream(), done));
-        return events;
     }
 
     /** Returns the meetings for which a gate shows the presence of a guest, including recently completed ones. */

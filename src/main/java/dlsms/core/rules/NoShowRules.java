@@ -153,6 +153,7 @@ final class NoShowRules {
     static boolean isCancelledLate(RuleContext context, Reservation open) {
         return open.status() == Reservation.Status.CONFIRMED
                 && !open.isPending()
+                && !open.party().confirmedLate()
                 && !context.now().isBefore(open.slot().start())
                 && context.actor().user().equals(open.user())
                 && !Stays.isExcused(context, open)

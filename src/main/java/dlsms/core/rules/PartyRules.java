@@ -160,9 +160,8 @@ final class PartyRules {
         Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
         Reservation moved = withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
-        return old.present().isEmpty()
-                ? moved
-                : moved.with(moved.details().with(moved.party().withPresent(old.present())));
+        Party kept = moved.party().withPresent(old.present()).withConfirmedLate(old.confirmedLate());
+        return kept.equals(moved.party()) ? moved : moved.with(moved.details().with(kept));
     }
 
     private static Instant confirmDeadline(RuleContext context, Reservation reservation) {

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import dlsms.core.seat.command.PartyCommand;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,24 @@ class FairDeadlinesTest {
         accepted(campus.ben.confirms(resumed));
 
         assertKeptUntil(resumed, "08:30");
+        assertThat(isSuspended()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hostMayMoveOrCancelAfterALateConfirmation(boolean moves) {
+        campus.sets("""
+                {"branch": "Main", "area": "Rooms", "confirmations_min": 1, "late_cancel_counts": true}""");
+        Reservation room = reserves(ROOM, "08:00", "12:00", campus.ben);
+        campus.waitsUntil("08:14");
+        accepted(campus.ben.confirms(room));
+        campus.waitsUntil("08:28");
+        accepted(campus.ben.declines(room));
+        accepted(campus.ben.confirms(room));
+
+        accepted(moves ? ann.moves(room, Campus.OTHER_ROOM) : ann.cancels(room));
+        campus.waitsUntil("09:00");
+
         assertThat(isSuspended()).isFalse();
     }
 

@@ -375,27 +375,6 @@ class PartyChangesTest {
         assertReleasedWithoutPenalty();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void hostIsExcusedIfTheExitIsReportedAfterTheirReturn(boolean guestDeclines) {
-        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
-        accepted(ben.confirms(room));
-        passes(ann, true, "08:00");
-        passes(ben, true, "08:01");
-        campus.waitsUntil("10:10");
-        if (guestDeclines) {
-            accepted(ben.declines(room));
-        }
-        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
-        campus.waitsUntil("10:45");
-        passes(ann, true, "13:30");
-        assertThat(ann.standing().pausedUntil()).isPresent();
-
-        campus.passes(ann, false, "09:00");
-
-        assertThat(ann.standing().pausedUntil()).isEmpty();
-    }
-
     @Test
     void interruptedMeetingDoesNotCountForAGuestAlthoughItHasMoved() {
         campus.sets("{day_reservations_max: 1, limits_for_guests: true}");
