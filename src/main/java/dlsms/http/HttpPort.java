@@ -1,6 +1,5 @@
 package dlsms.http;
 
-import dlsms.feature.account.Access;
 import dlsms.integration.language.Translations;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.Permit;
@@ -39,6 +38,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -210,14 +210,14 @@ public final class HttpPort implements AutoCloseable {
      * @param others creates the routes that other packages contribute
      * @param clocks converts times that have no zone
      * @param origins the other sites whose pages may call the API with a token
-     * @param access provides the sign-in methods
+     * @param signIn adds the routes for signing in and out
      */
     public void open(
             DirectCalls calls,
             Function<DirectCalls, List<Route>> others,
             WallClocks clocks,
             List<String> origins,
-            Access access,
+            Consumer<Router> signIn,
             Supplier<Translations> translations,
             OldClients oldClients) {
         errorPage = new ErrorPage(translations);
@@ -225,7 +225,7 @@ public final class HttpPort implements AutoCloseable {
             var routes = Stream.concat(
                     new ApiRoutes(calls, clocks, oldClients).all().stream(), others.apply(calls).stream());
             Router all = api(routes.toList(), calls, origins, translations);
-            SignInPages.addTo(all, access, calls);
+            signIn.accept(all);
             return all;
         });
     }

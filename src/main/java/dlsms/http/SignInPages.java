@@ -7,13 +7,18 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /** The routes through which browsers sign in and out with the university's sign-in services. */
-final class SignInPages {
+public final class SignInPages {
 
     private SignInPages() {}
 
-    static void addTo(Router router, Access access, DirectCalls calls) {
+    public static Consumer<Router> routes(Access access, DirectCalls calls) {
+        return router -> addTo(router, access, calls);
+    }
+
+    private static void addTo(Router router, Access access, DirectCalls calls) {
         var signIn = new BrowserSignIn(access.tokens(), calls);
         Access.SignIn ways = access.logIns().signInMethods();
         ways.university().ifPresent(accounts -> new UniversitySignIn(accounts, signIn).addTo(router));

@@ -62,7 +62,7 @@ public final class Server implements AutoCloseable {
             NodeTls.watchCertificates(config, tls, metrics.registry(), parts);
             var store = opening.opened();
             var tokens = new Tokens(
-                    config.access().tokenSecrets().with(store),
+                    config.access().tokenSecrets().with(store::cluster),
                     store::cluster,
                     this::now,
                     config.access().stayMax());

@@ -72,7 +72,7 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
     }
 
     /** Returns a supplier of the node's secrets, including the one that the cluster generates at its first start. */
-    Supplier<List<byte[]>> with(NodeStorage store) {
+    Supplier<List<byte[]>> with(Supplier<Optional<Cluster>> cluster) {
         if (ignored > 0) {
             LOG.warn(
                     "event=token-secrets-ignored lines={} a further secret is a line of at least {} bytes, and"
@@ -81,7 +81,7 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
                     BYTES_MIN,
                     SECRETS_MAX);
         }
-        return () -> with(store.cluster().map(Cluster::tokenSecret));
+        return () -> with(cluster.get().map(Cluster::tokenSecret));
     }
 
     /**

@@ -3,6 +3,7 @@ package dlsms.server;
 import dlsms.feature.account.Access;
 import dlsms.http.HttpPort;
 import dlsms.http.OldClients;
+import dlsms.http.SignInPages;
 import dlsms.net.gate.Gate;
 import dlsms.original.OriginalRoutes;
 import dlsms.service.Gateway;
@@ -51,7 +52,7 @@ final class WebPort {
                 OriginalRoutes::all,
                 new WallClocks(gateway),
                 config.access().corsOrigins(),
-                access,
+                SignInPages.routes(access, calls),
                 gateway::translations,
                 oldClients);
         tls.ifPresent(each -> parts.own(

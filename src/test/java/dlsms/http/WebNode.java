@@ -104,12 +104,13 @@ public final class WebNode implements AutoCloseable {
         feed = new SeatFeed(one.gateway);
         api = WholeApi.of(one, backups, access, gate, feed);
         port = new HttpPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), listen), Map.of(), gate);
+        var calls = api.directCalls(new Unwatched());
         port.open(
-                api.directCalls(new Unwatched()),
+                calls,
                 OriginalRoutes::all,
                 new WallClocks(one.gateway),
                 List.of(FRIEND),
-                access,
+                SignInPages.routes(access, calls),
                 one.gateway::translations,
                 oldClients);
         port.currentRouter().route().order(StaticPages.ORDER - 1).handler(cachedPages);
