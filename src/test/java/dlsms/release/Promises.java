@@ -195,7 +195,7 @@ final class Promises {
 
     private List<Path> files(String folder, String ending) throws IOException {
         try (Stream<Path> files = Files.walk(home.resolve(folder))) {
-            return files.filter(file -> file.toString().endsWith(ending))
+            return files.filter(file -> file.toString().endsWith(ending) && !file.endsWith("package-info.java"))
                     .sorted()
                     .toList();
         }

@@ -57,14 +57,14 @@ final class RulesOfRelease {
             does = method(
                     library.getClass(),
                     "does",
-                    type(loader, Actor.class, "seat.Actor"),
-                    type(loader, SeatCommand.class, "seat.SeatCommand"));
+                    type(loader, Actor.class, "seat.Actor", "core.seat.Actor"),
+                    type(loader, SeatCommand.class, "seat.SeatCommand", "core.seat.command.SeatCommand"));
             decode = method(
                     type(loader, CommandCodec.class, "codec.CommandCodec", "statemachine.Commands"),
                     "decode",
                     byte[].class);
             Class<?> outcomes = type(loader, OutcomeCodec.class, "codec.OutcomeCodec", "statemachine.OutcomeProtos");
-            encode = method(outcomes, "encode", type(loader, Outcome.class, "seat.Outcome"));
+            encode = method(outcomes, "encode", type(loader, Outcome.class, "seat.Outcome", "core.seat.Outcome"));
             Class<?> message = encode.getReturnType().getDeclaringClass();
             parse = method(message, "parseFrom", byte[].class);
             read = method(outcomes, "decode", message);
@@ -182,8 +182,9 @@ final class RulesOfRelease {
         try {
             ClassLoader loader = library.getClass().getClassLoader();
             Class<?> position = type(loader, LogPosition.class, "raft.LogPosition");
-            Class<?> actor = type(loader, Actor.class, "seat.Actor");
-            Method isInOutbox = method(type(loader, SeatEvent.class, "seat.SeatEvent"), "isInOutbox");
+            Class<?> actor = type(loader, Actor.class, "seat.Actor", "core.seat.Actor");
+            Method isInOutbox =
+                    method(type(loader, SeatEvent.class, "seat.SeatEvent", "core.seat.SeatEvent"), "isInOutbox");
             Method encoder = method(
                     type(loader, EventCodec.class, "codec.EventCodec"),
                     "encode",

@@ -156,9 +156,12 @@ class PersonalDataTest {
     void personalFieldListCoversAllStoredData() throws Exception {
         Set<String> stored = new TreeSet<>(fields);
         stored.addAll(kinds(StateRecord.class).toList());
-        for (String name :
-                List.of("seat.ProfileField", "seat.AccountFlag", "storage.ColumnFamily", "storage.MetaKey")) {
-            Class<?> type = Class.forName("dlsms.core." + name);
+        for (String name : List.of(
+                "core.seat.ProfileField",
+                "core.seat.AccountFlag",
+                "core.storage.ColumnFamily",
+                "core.storage.MetaKey")) {
+            Class<?> type = Class.forName("dlsms." + name);
             Stream.of(type.getDeclaredFields())
                     .filter(field -> field.isEnumConstant() || field.getType() == byte[].class)
                     .forEach(field -> stored.add(type.getSimpleName() + "." + field.getName()));
