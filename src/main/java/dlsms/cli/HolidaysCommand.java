@@ -81,7 +81,7 @@ final class HolidaysCommand implements Callable<Integer> {
         return found;
     }
 
-    /** Scripts are never asked, because earlier releases had no question. */
+    /** Scripts are never asked, because earlier releases didn't ask for confirmation. */
     private boolean asks() {
         return !yes && dates.isEmpty() && !output.isForPrograms() && Confirmation.hasTerminal();
     }

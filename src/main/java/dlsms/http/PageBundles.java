@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * Serves the pages' scripts, styles and texts at addresses that change with their content, so that they can be cached
- * for ever. Thread-safe.
+ * forever. Thread-safe.
  *
  * <p>Files are at {@code /static/BUILD/NAME}. The library can change texts at any time, so those are at {@code
  * /static/BUILD/TEXTS/GROUP/PREFERRED-LANGUAGES.js}.

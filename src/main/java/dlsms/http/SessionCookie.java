@@ -38,7 +38,7 @@ final class SessionCookie {
     /** The context key that marks a request whose response must move the token into the cookie. */
     private static final String WANTED = "dlsms.cookie";
 
-    /** The maximum age that Vert.x takes for none. */
+    /** The value with which Vert.x omits Max-Age. */
     private static final long UNTIL_BROWSER_CLOSES = Long.MIN_VALUE;
 
     private static final List<String> OWN_SITE = List.of("same-origin", "none");

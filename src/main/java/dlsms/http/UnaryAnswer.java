@@ -38,7 +38,7 @@ final class UnaryAnswer implements DirectCalls.Answers {
      * @param latest encodes and caches large messages
      * @param encode encodes small messages; returns empty if the client could not read the message
      * @param status the HTTP status of a successful response
-     * @param mayStore whether browsers may keep the response, because it is about no person
+     * @param mayStore whether browsers may keep the response, because it contains no personal data
      */
     UnaryAnswer(
             RoutingContext context,

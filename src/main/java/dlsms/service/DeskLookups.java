@@ -6,7 +6,7 @@ import dlsms.core.seat.value.UserId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs whom desk staff name in their calls, so that trying one ID or number after another can be noticed. */
+/** Logs the users that desk staff look up, so that enumeration of IDs can be detected. */
 public final class DeskLookups {
 
     /** Stands for an ID or card that no account has. */

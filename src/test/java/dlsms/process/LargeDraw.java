@@ -35,7 +35,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Five real nodes on which 5,200 users have applied for 900 lockers, with ten wishes each. An allocation takes days and
+ * Five real nodes on which 5,200 users have applied for 900 lockers, with ten preferences each. An allocation takes
+ * days and
  * the nodes use the real clock, so their logs are written in advance with past timestamps.
  */
 final class LargeDraw implements AutoCloseable {

@@ -13,7 +13,7 @@ import dlsms.wire.command.IssueKey;
 import dlsms.wire.command.SecondFactorCode;
 import java.util.Optional;
 
-/** Encodes and decodes what is known about an account's credentials, and the commands that change it. */
+/** Encodes and decodes an account's security data and the commands that change it. */
 final class CredentialCodec {
 
     private CredentialCodec() {}

@@ -24,7 +24,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes and decodes wishes for any seat, and the commands and records of the daily draw. */
+/** Encodes and decodes criteria for reserving any seat, and the commands and records of the daily draw. */
 final class WishCodec {
 
     private WishCodec() {}

@@ -71,7 +71,7 @@ final class AnySeatRules {
                     ? Optional.of(new Choice(made, OptionalInt.of(candidate.preference())))
                     : Optional.empty();
         });
-        // If the rules allow one seat but not the whole group, that refusal says most.
+        // If the rules allow one seat but not the whole group, that refusal is the most informative.
         return found.orElseGet(() -> new Choice(
                 partly.isEmpty() ? withoutSeat(context, request, command) : partly.getFirst(), OptionalInt.empty()));
     }

@@ -68,7 +68,10 @@ final class DepartureRules {
                         deadline));
     }
 
-    /** A member who looks in early neither uses up the party's break nor shortens its time for checking in. */
+    /**
+     * Returns the deadline for returning. A member who leaves before the start neither uses up the party's break nor
+     * shortens its check-in window.
+     */
     private static Optional<Instant> returnTime(RuleContext context, Reservation there, Instant left) {
         Optional<Instant> end = breakEnd(context, there, left);
         Slot slot = there.slot();

@@ -109,7 +109,7 @@ final class DrawEntryRules {
         return new SeatRequest(path, entry.user(), entry.wish().slot()).partOf(entry.requestedSlot(zone));
     }
 
-    /** The draw of an area, for which the seat stands. */
+    /** An open draw. The seat represents its area. */
     private record OpenDraw(Seat seat, LocalDate day, Instant time) {}
 
     /** Returns the entry with this wish, in the earliest open draw of the best possible preference, or a refusal. */

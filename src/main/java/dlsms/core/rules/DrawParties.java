@@ -23,7 +23,7 @@ import java.util.TreeSet;
  */
 final class DrawParties {
 
-    /** Limits the search for a circle, so that a long chain of entries can't delay the draw. */
+    /** Limits the search for a cycle, so that a long chain of entries can't delay the draw. */
     private static final int CIRCLE_MAX = 50;
 
     /** The wishes with guests, by user. */
@@ -64,7 +64,7 @@ final class DrawParties {
     }
 
     /**
-     * Returns a room for the wish's time whose host is in one circle with its user: each names the other as a guest,
+     * Returns a room for the wish's time whose host is in one cycle with its user: each names the other as a guest,
      * directly or through others.
      */
     Optional<Reservation> room(SeatState state, SeatWish wish) {

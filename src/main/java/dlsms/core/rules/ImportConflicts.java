@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks a reservation that is imported before its end. Its seat must exist. */
+/** Checks an imported reservation that is current or in the future. Its seat must exist. */
 public final class ImportConflicts {
 
     private ImportConflicts() {}

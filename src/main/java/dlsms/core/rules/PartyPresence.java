@@ -39,7 +39,7 @@ final class PartyPresence {
                 : room;
     }
 
-    /** Returns the event for a member who joins or leaves a room that stays in use, unless it tells nothing new. */
+    /** Returns the event for a member who joins or leaves a room that stays in use, or empty if nothing changes. */
     static Optional<SeatEvent> change(RuleContext context, Reservation room, UserId member, boolean isThere) {
         return changed(room, with(context, room, member, isThere));
     }
@@ -50,7 +50,7 @@ final class PartyPresence {
                 : Optional.of(SeatEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
     }
 
-    /** Returns the event for a check-in at a room that is already in use, unless it tells nothing new. */
+    /** Returns the event for a check-in at a room that is already in use, or empty if nothing changes. */
     static Optional<SeatEvent> joined(RuleContext context, Reservation room, UserId member) {
         Reservation seen = isUnattended(room) && context.seatOf(room).isShared()
                 ? Stays.arrivedAt(context, room, context.now())
@@ -142,7 +142,10 @@ final class PartyPresence {
                 : exit;
     }
 
-    /** Returns the reservation after the exit that begins a break. Only the host can check out, so it matters whose. */
+    /**
+     * Returns the reservation after the exit that begins a break. Only the host can check out, so it matters who left
+     * last.
+     */
     static Reservation afterLastExit(RuleContext context, Reservation room, UserId member, Instant exit) {
         if (!isTracked(context, room)) {
             return RemovedGuests.afterHostLeft(room, exit);

@@ -40,7 +40,7 @@ public final class RuleTrial {
 
     private final PriorityQueue<Release> releases = new PriorityQueue<>(Comparator.comparing(Release::time));
 
-    /** The future end of an accepted reservation that is not used. */
+    /** The scheduled release of an accepted reservation that is cancelled or missed. */
     private record Release(Reservation open, Instant time, Cause cause) {}
 
     /**

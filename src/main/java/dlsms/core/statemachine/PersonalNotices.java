@@ -338,7 +338,10 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /** Returns the notice of a user's own change to a reservation. A check-in counts whoever has recorded it. */
+    /**
+     * Returns the notice of a user's own change to a reservation. A check-in counts as the user's own action,
+     * regardless of who recorded it.
+     */
     private static Optional<PersonalNotice> own(
             OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, Predicate<UserId> hearOfOwn) {
         boolean isCheckIn = changed.cause() == Cause.CHECKED_IN || changed.cause() == Cause.SAT_DOWN;

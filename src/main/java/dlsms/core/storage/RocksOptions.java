@@ -31,8 +31,8 @@ final class RocksOptions implements AutoCloseable {
     static final long WAL_BYTES_MAX = 48L << 20;
     static final int OPEN_FILES_MAX = 256;
 
-    // If compaction can't keep up, writes are slowed down at this number of new tables, and stopped at {@code
-    // NEW_TABLES_MAX}.
+    // If compaction can't keep up, writes are slowed down at this number of new tables, and stopped at
+    // NEW_TABLES_MAX.
     private static final int NEW_TABLES_SLOW = 24;
     private static final int NEW_TABLES_MAX = 36;
     private static final long BLOCK_BYTES = 16L << 10;

@@ -92,7 +92,7 @@ public record NodeSettings(
         public Gather {
             if (underWayMax.isNegative() || pauseMax.isNegative() || answeredMin < 2) {
                 throw new IllegalArgumentException(
-                        "underWayMax and pauseMax are not negative, answeredMin is at least 2, not " + underWayMax
+                        "inFlightWaitMax and lingerMax must not be negative, answeredMin at least 2: " + underWayMax
                                 + ", " + pauseMax + ", " + answeredMin);
             }
         }
@@ -140,7 +140,7 @@ public record NodeSettings(
         public Upkeep {
             if (logEntriesMax < 4 || logBytesMax < 1_024 || !diskSlowMax.isPositive()) {
                 throw new IllegalArgumentException("logEntriesMax is at least 4, logBytesMax at least 1,024 and"
-                        + " diskSlowMax longer than nothing, not " + logEntriesMax + ", " + logBytesMax + ", "
+                        + " writeLatencyMax positive, not " + logEntriesMax + ", " + logBytesMax + ", "
                         + diskSlowMax);
             }
         }

@@ -385,7 +385,7 @@ public final class Accounts {
 
         @Override
         public String toString() {
-            return "OneTime(" + until + ")";
+            return "IssuedCode(" + until + ")";
         }
     }
 

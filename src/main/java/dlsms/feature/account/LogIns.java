@@ -434,7 +434,7 @@ public final class LogIns {
 
         @Override
         public String toString() {
-            return "Typed()";
+            return "EnteredCredentials()";
         }
     }
 

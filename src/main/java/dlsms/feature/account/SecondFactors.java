@@ -53,7 +53,7 @@ public final class SecondFactors {
 
         @Override
         public String toString() {
-            return "Entered()";
+            return "Input()";
         }
     }
 

@@ -2,7 +2,10 @@ package dlsms.feature.imports;
 
 import java.util.regex.Pattern;
 
-/** Recognizes what databases and people write for a missing value. The freer a column's text, the fewer count. */
+/**
+ * Recognizes what databases and people write for a missing value. Columns with free text have fewer placeholders,
+ * because such words may be real values there.
+ */
 final class Placeholders {
 
     private static final String DATABASE_NULL = "NULL|\\\\N";

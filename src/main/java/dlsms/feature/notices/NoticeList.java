@@ -53,7 +53,7 @@ public final class NoticeList {
     private final Deque<PersonalNotice> remembered = new ArrayDeque<>();
     private long readTo;
 
-    // The remembered notices of each user, newest first, complete up to indexedTo. Only writers need the lock.
+    // The cached notices of each user, newest first, complete up to indexedTo. Only writers need the lock.
     private final Map<UserId, Deque<PersonalNotice>> byUser = new ConcurrentHashMap<>();
     private volatile long indexedTo;
     private final AtomicBoolean isLoading = new AtomicBoolean();

@@ -119,7 +119,7 @@ public final class Waitlist {
                         .toList());
     }
 
-    /** Adds the user to an entry that was just removed from the waitlist. */
+    /** Returns the view of an entry that was just removed from the waitlist. */
     public CompletableFuture<Result<Waiting>> left(Call call, Result<WaitlistEntry> left) {
         return gateway.readAfter(
                 call,

@@ -28,7 +28,7 @@ final class WishMessages {
 
     private WishMessages() {}
 
-    /** Returns the wish of a user who comes alone. */
+    /** Returns the seat criteria of a user without guests. */
     static Result<SeatWish> wish(
             UserId user, Timestamp start, Timestamp end, List<dlsms.wire.v1.SeatPreference> given) {
         return Convert.slot(start, end)

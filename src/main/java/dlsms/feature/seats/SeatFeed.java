@@ -45,12 +45,18 @@ public final class SeatFeed implements AutoCloseable {
     /** Each watcher up to this number lengthens the interval by a millisecond, because it costs a write per update. */
     private static final int PACED_WATCHERS_MAX = 400;
 
-    /** That delay is added again for every so many seats in an update: in a rush, nobody can follow single seats. */
+    /**
+     * The delay per watcher is added again each time an update has this many more seats, because nobody can follow
+     * single seats under peak load.
+     */
     private static final int SEATS_PER_DELAY = 20;
 
     private static final Duration PACE_RUSH_MAX = Duration.ofSeconds(1);
 
-    /** In a rush, a larger crowd is divided into groups that take turns, so that writes to it don't delay the taps. */
+    /**
+     * Under peak load, more watchers than this are split into groups that are updated in turn, so that the updates
+     * don't delay reservations.
+     */
     static final int GROUP_WATCHERS_MAX = 500;
 
     private static final int GROUPS_MAX = 3;

@@ -32,7 +32,8 @@ public final class ResetCodes {
 
     /**
      * @param secret the cluster's secret
-     * @param countsChanges whether a code stays invalid when a new address or role is taken back. Nodes below level 4
+     * @param countsChanges whether a code stays invalid when a change of email address or role is reverted. Nodes below
+     * level 4
      *     would compute other codes
      */
     public ResetCodes(byte[] secret, boolean countsChanges) {

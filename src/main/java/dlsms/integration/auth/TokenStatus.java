@@ -50,10 +50,10 @@ public sealed interface TokenStatus {
     }
 
     /**
-     * How a token came about. Tokens of release 0.4 and earlier have only the second of their sign-in.
+     * How a token was issued. Tokens of release 0.4 and earlier contain only the sign-in time, in whole seconds.
      *
      * @param signIn the time of the sign-in to the microsecond, which identifies the session
-     * @param signedOut the account's last sign-out on all devices before that. A later one ends the token
+     * @param signedOut the account's last sign-out on all devices before that. A later sign-out revokes the token
      * @param issuer the person who created the API key, or 0
      * @param byAdministrator whether the API key was created with less than full rights
      * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_MAX}, and is renewed with use

@@ -138,7 +138,7 @@ public final class UniversityClaims {
         return !first(claims, names.get(STUDENT_ID)).isEmpty();
     }
 
-    /** @param told all claims by name */
+    /** @param claims all claims by name */
     Person person(String issuer, Map<String, Object> claims) throws Refused {
         String subject = required(claims, names.getOrDefault(SUBJECT, USUAL_SUBJECT));
         return described(Optional.of(new ExternalIdentity(issuer, subject)), claims);

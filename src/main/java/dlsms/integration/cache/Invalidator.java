@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes obsolete keys from Redis and notifies the other nodes. This only saves memory and isn't needed for
- * correctness. The work runs on a background thread and is retried after failures.
+ * correctness. The work runs on a background thread and is retried after Redis failures.
  */
 final class Invalidator implements AutoCloseable {
 

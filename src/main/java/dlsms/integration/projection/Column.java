@@ -23,7 +23,10 @@ record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value, Pr
                 name, isTime, record -> value.apply(type.cast(record)), record -> isAudited.test(type.cast(record)));
     }
 
-    /** Omits the column from the audit rows of other records, which so keep the seals of earlier releases. */
+    /**
+     * Includes the column only in the audit rows of matching records, so that other rows get the same seals as in
+     * earlier releases.
+     */
     Column<R> auditedOnlyIf(Predicate<R> condition) {
         return new Column<>(name, isTime, value, condition);
     }

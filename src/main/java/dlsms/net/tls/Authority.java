@@ -77,7 +77,7 @@ public final class Authority {
         return warningAboutCopies(keys.chain(), now);
     }
 
-    /** The same for the trusted authorities of a node. */
+    /** Returns a warning if one of a node's trusted authorities was extended and older copies have yet to expire. */
     public static Optional<String> warningAboutCopies(List<X509Certificate> authorities, Instant now) {
         return authorities.stream()
                 .flatMap(each -> Certificates.formerEnd(each).stream())

@@ -42,9 +42,8 @@ public final class Masks {
      * Applies the mask of a request whose top-level fields are the new values. Clears the fields that the mask doesn't
      * name. A field that the mask names but the request doesn't set gets its default value.
      */
-    @SuppressWarnings("unchecked")
-    public // a message's builder builds the same type
-    static <M extends Message> Result<M> applied(M request) {
+    @SuppressWarnings("unchecked") // a message's builder builds the same type
+    public static <M extends Message> Result<M> applied(M request) {
         FieldDescriptor maskField = request.getDescriptorForType().findFieldByName(MASK);
         List<String> named = ((FieldMask) request.getField(maskField)).getPathsList();
         if (named.isEmpty()) {

@@ -191,7 +191,7 @@ class CompactionTest {
         assertThatThrownBy(() -> new NodeSettings.Upkeep(3, MEBIBYTE, SECOND)).hasMessageContaining("logEntriesMax");
         assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_023, SECOND)).hasMessageContaining("logBytesMax");
         assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_024, Duration.ZERO))
-                .hasMessageContaining("diskSlowMax");
+                .hasMessageContaining("writeLatencyMax");
     }
 
     /**

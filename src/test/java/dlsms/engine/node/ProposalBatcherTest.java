@@ -119,7 +119,7 @@ class ProposalBatcherTest {
     void invalidSettingsAreRefused() {
         var some = Duration.ofMillis(1);
         assertThatThrownBy(() -> new NodeSettings.Gather(some.negated(), some, 8))
-                .hasMessageContaining("underWayMax");
+                .hasMessageContaining("inFlightWaitMax");
         assertThatThrownBy(() -> new NodeSettings.Gather(some, some.negated(), 8))
                 .hasMessageContaining("pauseMax");
         assertThatThrownBy(() -> new NodeSettings.Gather(some, some, 1)).hasMessageContaining("answeredMin");

@@ -265,7 +265,7 @@ public final class SeatState {
         return users;
     }
 
-    /** Returns all records of this kind, ordered by id. */
+    /** Returns all users, ordered by id. */
     public Collection<User> users() {
         return users.all();
     }
@@ -274,7 +274,7 @@ public final class SeatState {
         return seats.get(id.value());
     }
 
-    /** Returns all records of this kind, ordered by id. */
+    /** Returns all seats, ordered by id. */
     public Collection<Seat> seats() {
         return seats.all();
     }
