@@ -72,7 +72,7 @@ class RuleSetsTest {
         assertThat(Stream.of(WALKS, TimeWalks.ALL, PeopleWalks.ALL).flatMap(walks -> walks.keySet().stream()))
                 .containsExactlyInAnyOrderElementsOf(names());
         String manual = Files.readString(Path.of("docs/using/rule-sets.md"));
-        assertThat(sets().keySet()).allMatch(name -> manual.contains("/presets/" + name + ".json)"));
+        assertThat(sets().keySet()).allMatch(name -> manual.contains("`" + name + ".json`"));
         assertThat(sets().values()).allSatisfy(file -> assertThat(file.lines()).hasSizeLessThanOrEqualTo(LINES_MAX));
     }
 

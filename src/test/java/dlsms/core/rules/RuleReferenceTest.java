@@ -1,0 +1,200 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.RuleText;
+import dlsms.docs.GeneratedPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Generates the reference of booking rules. Ranges come from {@link BookingRule}, meanings from the API's comments, and
+ * topics and labels from the staff page.
+ */
+class RuleReferenceTest {
+    private static final Path PAGE = Path.of("docs/using/rule-reference.md");
+    private static final Path API = Path.of("proto/dlsms/v1/booking_rules.proto");
+    private static final Path CATALOGUE = Path.of("src/main/resources/dlsms/pages/staff/settings/rule-catalogue.js");
+    private static final Path TEXTS = Path.of("src/main/resources/dlsms/languages/en.json");
+
+    /** A topic in the catalogue: its name and its rules. */
+    private static final Pattern TOPIC = Pattern.compile("(?ms)^  ['\"]?([a-z-]+)['\"]?: \\{$(.*?)^  },?$");
+
+    /** A rule of a topic: its name and its properties. */
+    private static final Pattern RULE = Pattern.compile("(?ms)^    (\\w+): (.*?)(?=^    \\w|\\z)");
+
+    private static final Pattern DEFAULT_IN_API = Pattern.compile(" Defaults to `?([^.`]+)`?\\.");
+    private static final Pattern DEFAULT_IN_CATALOGUE = Pattern.compile("byDefault: (\\d+)");
+
+    private static final String INTRODUCTION = """
+            # Booking rule reference
+
+            Each [booking rule](rules.md) has a name in files and the API, and a label on the staff page "Rules".
+            A *scope* is the library, a branch or an area. A rule without a default has no effect until it is set,
+            unless its meaning says otherwise. Lists are comma-separated strings of up to %d items, and `SitDown` is
+            taking a seat without a reservation.
+            """;
+
+    private static final String REQUIREMENTS = """
+
+            ## Which rule applies when
+
+            Every way of getting a seat uses one eligibility check. The actions are *reserve*, *sit down*, *extend*,
+            *move*, *reschedule*, *undo*, *restore* (a [released seat](presence.md#withdrawn-no-shows)), *wait* (for a
+            period, ignoring the user's other reservations), *offer* (which for a period must also pass *wait*), *guest*
+            (confirming an invitation), *relocate* (after a seat report), *enter* (the daily draw) and *draw* (winning
+            it). The rules that are not listed don't decide who may have a seat.
+
+            | requirement | rules | checked for |
+            |---|---|---|
+            """;
+
+    private final String api = Files.readString(API);
+    private final JsonObject texts =
+            JsonParser.parseString(Files.readString(TEXTS)).getAsJsonObject().getAsJsonObject("staff");
+
+    RuleReferenceTest() throws IOException {}
+
+    @Test
+    void referencePageIsCurrent() throws IOException {
+        var page = new StringBuilder(INTRODUCTION.formatted(RuleText.ITEMS_MAX));
+        var listed = new ArrayList<BookingRule>();
+        for (MatchResult topic :
+                TOPIC.matcher(Files.readString(CATALOGUE)).results().toList()) {
+            page.append("\n## ").append(text("rules.topic-" + topic.group(1)));
+            page.append("\n\n| name | label | values | default | meaning |\n|---|---|---|---|---|\n");
+            RULE.matcher(topic.group(2)).results().forEach(entry -> {
+                BookingRule rule = BookingRule.valueOf(entry.group(1).toUpperCase(Locale.ROOT));
+                listed.add(rule);
+                page.append(ruleRow(rule, entry.group(2)));
+            });
+        }
+        assertThat(listed).containsExactlyInAnyOrder(BookingRule.values());
+
+        page.append(REQUIREMENTS);
+        Stream.of(Requirement.values()).map(RuleReferenceTest::requirementRow).forEach(page::append);
+        GeneratedPage.assertCurrent(PAGE, RuleReferenceTest.class, page.toString());
+    }
+
+    private String text(String key) {
+        return texts.get(key).getAsString();
+    }
+
+    /** @param properties the rule's entry in the catalogue */
+    private String ruleRow(BookingRule rule, String properties) {
+        String comment = apiComment(rule);
+        String defaultValue = firstGroup(DEFAULT_IN_API, comment)
+                .or(() -> firstGroup(DEFAULT_IN_CATALOGUE, properties))
+                .orElse(rule.kind() == BookingRule.Kind.FLAG ? "false" : "");
+        String meaning = DEFAULT_IN_API.matcher(comment).replaceAll("").replace(", " + values(rule) + ".", ".");
+        return row("`" + rule.field() + "`", text("rules.label-" + rule.field()), values(rule), defaultValue, meaning);
+    }
+
+    private String apiComment(BookingRule rule) {
+        return firstGroup(Pattern.compile("((?: *//.*\n)+) *optional \\w+ " + rule.field() + " ="), api)
+                .orElseThrow()
+                .replaceAll("\\s*//", "")
+                .strip();
+    }
+
+    private static Optional<String> firstGroup(Pattern pattern, String text) {
+        return pattern.matcher(text).results().findFirst().map(found -> found.group(1));
+    }
+
+    /** Returns the range or the format. For a text, the API's comment has the details. */
+    private static String values(BookingRule rule) {
+        return switch (rule.kind()) {
+            case NUMBER -> String.format(Locale.ROOT, "%,d to %,d", rule.min(), rule.max());
+            case TIME_OF_DAY -> "HH:MM";
+            case FLAG -> "true, false";
+            case TEXT -> rule.text().orElseThrow().isList() ? "list" : "text";
+        };
+    }
+
+    private static String row(String... cells) {
+        return ("| " + String.join(" | ", cells) + " |\n").replace("|  |", "| |");
+    }
+
+    private static String requirementRow(Requirement requirement) {
+        String rules = Stream.of(BookingRule.values())
+                .filter(rule -> requirementOf(rule).equals(Optional.of(requirement)))
+                .map(rule -> "`" + rule.field() + "`")
+                .collect(Collectors.joining(", "));
+        return row(
+                label(requirement) + (requirement.isRuleForUsers() ? "" : " (also staff)"),
+                rules,
+                checkedFor(requirement));
+    }
+
+    /** Lists the actions that check the requirement, or those that don't if they are fewer. */
+    private static String checkedFor(Requirement requirement) {
+        List<String> always = new ArrayList<>();
+        List<String> withGuestLimits = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (BookingPath path : BookingPath.values()) {
+            boolean isSkipped = path == BookingPath.UNDO && requirement.isOnlyForNewTime();
+            switch (isSkipped ? Requirement.Cell.N : requirement.on(path)) {
+                case F, Y, L -> always.add(label(path));
+                case G -> withGuestLimits.add(label(path));
+                case N -> others.add(label(path));
+            }
+        }
+        String actions =
+                always.size() <= others.size() ? String.join(", ", always) : "all except " + String.join(", ", others);
+        return withGuestLimits.isEmpty()
+                ? actions
+                : actions + "; " + String.join(", ", withGuestLimits) + " only with `limits_for_guests`";
+    }
+
+    private static String label(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /** Returns the requirement that enforces a rule, or empty if the rule doesn't decide who may have a seat. */
+    private static Optional<Requirement> requirementOf(BookingRule rule) {
+        return Optional.ofNullable(
+                switch (rule) {
+                    case APPROVAL_HOURS -> Requirement.APPROVAL;
+                    case HOLD_MINUTES -> Requirement.FREE_SEAT;
+                    case NO_SHOWS_MAX, NO_SHOW_DAYS, PAUSE_DAYS, FURTHER_PAUSE_DAYS, LATE_RETURN_COUNTS ->
+                        Requirement.STANDING;
+                    case LATE_CANCEL_COUNTS, LEAVING_COUNTS -> Requirement.STANDING;
+                    case PAUSE_ONLY_HERE -> Requirement.STANDING;
+                    case EXTENSIONS_MAX -> Requirement.NOTICE;
+                    case NO_SHOWS_USE_QUOTA, LIMITS_FOR_GUESTS -> Requirement.DAILY_QUOTA;
+                    case DAILY_DRAW -> Requirement.DRAW_OVER;
+                    case GAP_MINUTES -> Requirement.GAP;
+                    case GROUPS_ONLY, GROUPS_EXCLUDED -> Requirement.GROUP;
+                    case RESERVE_BEFORE_MINUTES, RESERVE_BEFORE_DAYS, RESERVATION_NEEDED, EXTEND_WITHIN_MINUTES ->
+                        Requirement.NOTICE;
+                    case SLOTS, LENGTH_STEP_MINUTES -> Requirement.SLOTS;
+                    case MINUTES_MIN, MINUTES_MAX, START_STEP_MINUTES, EXTRA_MINUTES -> Requirement.LENGTH;
+                    case AHEAD_HOURS_MAX, ONLY_FOR_NOW -> Requirement.HOURS_AHEAD;
+                    case SEATS_AT_A_TIME_MAX -> Requirement.SEATS_AT_A_TIME;
+                    case OPEN_RESERVATIONS_MAX -> Requirement.OPEN_RESERVATIONS;
+                    case AHEAD_DAYS_MAX, AHEAD_FROM -> Requirement.DAYS_AHEAD;
+                    case DAY_MINUTES_MAX, DAY_RESERVATIONS_MAX, SITTING_DOWN_IS_FREE -> Requirement.DAILY_QUOTA;
+                    case WEEK_MINUTES_MAX, WEEK_RESERVATIONS_MAX, MONTH_MINUTES_MAX, MONTH_RESERVATIONS_MAX ->
+                        Requirement.PERIOD_QUOTA;
+                    case TERM_MINUTES_MAX, TERM_RESERVATIONS_MAX, TERM_STARTS, WEEK_START -> Requirement.PERIOD_QUOTA;
+                    case PEOPLE_MIN, CONFIRMATIONS_MIN -> Requirement.PEOPLE;
+                    case CHECK_IN_EARLY_MINUTES, CHECK_IN_LATE_MINUTES, CANCEL_BEFORE_MINUTES, CONFIRM_MINUTES -> null;
+                    case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> null;
+                    case NO_CHECK_IN, OFFER_MINUTES, PRESENCE, NETWORKS, PRESENCE_ON_RETURN, ROOM_QUESTION -> null;
+                    case LIMITS_FOR_DESK_STAFF -> null;
+                });
+    }
+}
