@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generates the screenshots for the README and docs/using/pages.md. A full check skips this class, so run it by name
+ * Generates the screenshots for the README and the manual. A full check skips this class, so run it by name
  * after changing the pages.
  */
 @NeedsBrowser
@@ -61,6 +61,13 @@ class ManualPictures {
             alice.browser.press("button.main");
             alice.browser.find(".floor .seat.taken");
             saveScreenshot(alice.browser, "hall");
+        }
+    }
+
+    @Test
+    void captureTutorial() throws Exception {
+        try (var browser = new Browser(1_060, 720, 1.5)) {
+            new Tutorial(browser, name -> saveScreenshot(browser, name)).follow(folder);
         }
     }
 
