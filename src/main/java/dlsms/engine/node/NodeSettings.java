@@ -70,7 +70,7 @@ public record NodeSettings(
         /** @throws IllegalArgumentException if no request could ever wait */
         public Waiting {
             if (!waitMax.isPositive() || !interval.isPositive() || waitingMin < 1 || waitingFirst < waitingMin) {
-                throw new IllegalArgumentException("waitMax and interval are longer than nothing, and at least one may"
+                throw new IllegalArgumentException("waitMax and interval must be positive, and at least one request may"
                         + " wait: " + waitMax + ", " + interval + ", " + waitingMin + ", " + waitingFirst);
             }
         }
@@ -117,7 +117,7 @@ public record NodeSettings(
         /** @throws IllegalArgumentException if the clocks could never agree */
         public Clocks {
             if (!every.isPositive() || !apartMax.isPositive() || patience.isNegative()) {
-                throw new IllegalArgumentException("every and apartMax are longer than nothing, patience not negative: "
+                throw new IllegalArgumentException("pollInterval and skewMax must be positive, agreementTimeout not negative: "
                         + every + ", " + apartMax + ", " + patience);
             }
         }
