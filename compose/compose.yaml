@@ -187,6 +187,35 @@ services:
           pids: 64
     logging: *logging
 
+  # Redirects port 80 to HTTPS. It is optional, because `certbot --standalone` needs the port for each renewal.
+  redirect:
+    profiles: [redirect]
+    image: nginx:1.30-alpine
+    entrypoint: ["nginx", "-e", "stderr", "-p", "/tmp", "-c", "/etc/nginx/redirect/nginx.conf"]
+    user: "65534:65534"
+    restart: unless-stopped
+    read_only: true
+    tmpfs: ["/tmp"]
+    cap_drop: ["ALL"]
+    security_opt: ["no-new-privileges:true"]
+    ports:
+      - ${FRONT_BIND:-127.0.0.1}:80:8080
+    volumes: ["./redirect:/etc/nginx/redirect:ro"]
+    networks: [redirect]
+    healthcheck:
+      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8081/"]
+      interval: 10s
+      timeout: 3s
+      retries: 3
+      start_period: 30s
+    deploy:
+      resources:
+        limits:
+          cpus: "1"
+          memory: 64m
+          pids: 16
+    logging: *logging
+
   postgres:
     image: postgres:18
     restart: unless-stopped
@@ -326,6 +355,7 @@ networks:
   stores:
     internal: true
   monitoring: {}
+  redirect: {}
 
 volumes:
   backups: {}

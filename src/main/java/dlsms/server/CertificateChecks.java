@@ -17,7 +17,8 @@ final class CertificateChecks {
 
     private static final String RENEW_BY_ISSUER = "Renew it with its issuer; no restart is needed.";
     private static final String RENEW_FRONT = "Renew it with 'certbot renew', or replace the file and its key with"
-            + " new ones from its issuer. With compose, then run 'docker compose -f"
+            + " new ones from its issuer. With compose, then copy both to compose/private/front as front.crt and"
+            + " front.key, and run 'docker compose -f"
             + " compose/compose.yaml exec nginx nginx -e stderr -p /tmp -s reload'; Apache needs a reload too.";
     private static final String RENEW_AUTHORITY = "Replace it with the authority's new certificate.";
     private static final String RENEW_CLUSTER = "On the machine where 'dlsms certs' made the folder tls, run"
