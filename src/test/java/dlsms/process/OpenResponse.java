@@ -19,10 +19,17 @@ public final class OpenResponse implements AutoCloseable {
 
     private static final int TIMEOUT_MILLIS = 120_000;
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final BufferedReader lines;
 
     public OpenResponse(int port, String path, String token) throws IOException {
+        this(new Socket(), port, path, token);
+    }
+
+    /** @param socket not yet connected; it may use TLS */
+    public OpenResponse(Socket socket, int port, String path, String token) throws IOException {
+        this.socket = socket;
+        socket.setTcpNoDelay(true);
         socket.setReceiveBufferSize(32 << 10);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
