@@ -101,14 +101,16 @@ serves_on_day() { faketime -f "+$1d" curl -fsS --cacert "$work/machines/ca.crt" 
 
 # renew_when_told DAY COUNT: waits for the COUNTth email with the guide's command, and runs it.
 renew_when_told() {
-  local step
+  local step machine
   step=$(step_for 'admin, renewal')
   move_servers_to "$1"
-  await "the operator is emailed on day $1" has_emails "$2" "$(<"$step")"
+  await "the operator is emailed on day $1" has_emails "$2" '^Subject: DL-SMS .*certificates'
   run_step "$step"
   await "nginx shows the renewed certificate" serves_on_day $(($1 + 390))
   await "a student reserves after the renewal" signs_in_and_reserves 10
-  expect_emails "$2" "WARNING on lib1, lib2, lib3, lib4, lib5: .*$(<"$step")"
+  expect_emails "$2" '^Subject: DL-SMS .*certificates'
+  # Servers share a line only if their certificates expire in the same minute.
+  for machine in "${servers[@]}"; do expect_emails "$2" "WARNING on [^:]*${machine}[^:]*: .*$(<"$step")"; done
   say "day $1: one email named the command, which renewed all certificates without a restart"
 }
 
