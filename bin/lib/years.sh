@@ -145,8 +145,11 @@ check_day_of_compose() { # day
   token=$(call '' /v1/sessions "{$student}" | field token) || wrong "no sign-in on day $1"
   call "$token" /v1/reservations "{\"seat_id\":1,\"start_time\":\"${day}T10:00\",\"end_time\":\"${day}T11:00\"}" \
     >/dev/null || wrong "no reservation on day $1"
-  say "day $1: a student signs in and reserves"
+  await "a backup is uploaded on day $1" is_backup_recent
+  say "day $1: a student signs in and reserves, and the backup works"
 }
+
+is_backup_recent() { [[ $(uploaded_backup) > compose/dlsms-$(date -u -d "$((days - 1)) days" +%Y%m%d) ]]; }
 
 renew_front_when_told() { # day, count of emails
   move_compose_to "$1"
