@@ -90,16 +90,23 @@ test('a local read asks for the highest index that the tab has seen', async () =
 
 test('places get their names in the language of the page', async () => {
   respond([200, { branches: [{ name: 'Gasse', names: { en: 'Lane' }, areas: [{ name: 'Saal' }] }] }]);
-  const { branches: [branch] } = await ask('/v1/branches');
+  const {
+    branches: [branch],
+  } = await ask('/v1/branches');
   assert.deepEqual([branch.name, branch.usual_name, branch.areas[0].name], ['Lane', 'Gasse', 'Saal']);
 });
 
 test('a read that timed out gets more time when it is tried again', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout', 'Date'], now: Date.now() });
-  context.mock.method(globalThis, 'fetch', (path, { signal }) => new Promise((resolve, reject) => {
-    setTimeout(() => resolve(Response.json({ id: 7 })), 8_000);
-    signal.addEventListener('abort', reject);
-  }));
+  context.mock.method(
+    globalThis,
+    'fetch',
+    (path, { signal }) =>
+      new Promise((resolve, reject) => {
+        setTimeout(() => resolve(Response.json({ id: 7 })), 8_000);
+        signal.addEventListener('abort', reject);
+      }),
+  );
 
   const first = ask('/v1/seats/7');
   context.mock.timers.tick(6_000);

@@ -4,16 +4,21 @@ import { page, rememberSeat } from '/student/page.js';
 import { best, favourites, nearestTo, preferences, together, toggleFavourite } from '/student/seats/choice.js';
 
 /** Six seats in a row. There is an aisle between 3 and 4. Seat 1 is accessible. */
-const area = [0, 100, 200, 600, 700, 800].map((x, at) =>
-  ({ seat: { id: at + 1, area: 'Hall', position: { x, y: 0 }, features: at ? [] : ['accessible'] } }));
+const area = [0, 100, 200, 600, 700, 800].map((x, at) => ({
+  seat: { id: at + 1, area: 'Hall', position: { x, y: 0 }, features: at ? [] : ['accessible'] },
+}));
 const room = { seat: { id: 9, area: 'Hall', features: ['group_room'] } };
 const seats = (...numbers) => numbers.map((id) => area[id - 1]);
 const ids = (found) => found?.map(({ seat }) => seat.id).sort();
 
 beforeEach(() => {
   localStorage.clear();
-  Object.assign(page, { branch: 'Main', area: 'Hall', features: new Set(['power']),
-    live: { seats: new Map(area.map(({ seat }) => [seat.id, seat])) } });
+  Object.assign(page, {
+    branch: 'Main',
+    area: 'Hall',
+    features: new Set(['power']),
+    live: { seats: new Map(area.map(({ seat }) => [seat.id, seat])) },
+  });
 });
 
 test('the best seat is a free favourite, or else the nearest to the last seat', () => {
@@ -54,8 +59,10 @@ test('without a plan, neighbours follow the order of the list', () => {
 test('a request prefers three favourites, then the area, then the branch', () => {
   [2, 3, 4, 5].forEach(toggleFavourite);
   rememberSeat(6);
-  const wider = (near) => [{ branch: 'Main', area: 'Hall', features: ['power'], near_seat_id: near },
-    { branch: 'Main', features: ['power'] }];
+  const wider = (near) => [
+    { branch: 'Main', area: 'Hall', features: ['power'], near_seat_id: near },
+    { branch: 'Main', features: ['power'] },
+  ];
   assert.deepEqual(preferences(area, 1), [{ seat_id: 2 }, { seat_id: 3 }, { seat_id: 4 }, ...wider(6)]);
   assert.deepEqual(preferences(area, 2), wider(2));
 });

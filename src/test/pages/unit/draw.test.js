@@ -31,12 +31,14 @@ test('lottery numbers are sorted, whatever their separators', () => {
 test('a beacon value is read from hex digits or from its JSON', () => {
   const digits = 'ab'.repeat(32);
   const read = (text) => canonical(text, {});
-  assert.deepEqual([`0x${digits.toUpperCase()}`, `{"round": 1, "randomness": "${digits}"}`, digits.slice(1)].map(read),
-    [digits, digits, '']);
+  assert.deepEqual(
+    [`0x${digits.toUpperCase()}`, `{"round": 1, "randomness": "${digits}"}`, digits.slice(1)].map(read),
+    [digits, digits, ''],
+  );
 });
 
 test('a ticket is ranked by the smallest of its hashes', async () => {
-  const tickets = Array.from({ length: 250 }, (_, at) => ticket(`T${at}`, [], { weight: at % 2 + 1 }));
+  const tickets = Array.from({ length: 250 }, (_, at) => ticket(`T${at}`, [], { weight: (at % 2) + 1 }));
   const rank = ({ code, weight }) => [1, weight].map((copy) => reference(`4-8 ${code} ${copy}`)).sort()[0];
   const order = await orderOf('4-8', tickets, ignoreProgress);
   assert.equal(order.length, 250);
@@ -49,8 +51,10 @@ async function places(order, draw) {
 }
 
 test('tickets get their best free wish in order, and another place only if they accept any', async () => {
-  assert.deepEqual(await places([ticket('A', [2, 1]), ticket('B', [2]), ticket('C', [2], { anyOther: true })]),
-    [2, 0, 1]);
+  assert.deepEqual(
+    await places([ticket('A', [2, 1]), ticket('B', [2]), ticket('C', [2], { anyOther: true })]),
+    [2, 0, 1],
+  );
 });
 
 const rivals = [ticket('A', [1]), ticket('B', [1, 2]), ticket('C', [2])];

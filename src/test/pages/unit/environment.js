@@ -19,9 +19,12 @@ const ignore = () => {};
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'], language: 'en-GB', onLine: true } });
 Object.assign(globalThis, {
   window: globalThis,
-  document: Object.assign(new EventTarget(), { documentElement: { dataset: { texts: 'hall staff' } },
+  document: Object.assign(new EventTarget(), {
+    documentElement: { dataset: { texts: 'hall staff' } },
     getElementById: () => null,
-    cookie: '', createTreeWalker: ignore }),
+    cookie: '',
+    createTreeWalker: ignore,
+  }),
   location: new URL('https://seats.example.org/'),
   localStorage: new Storage(),
   sessionStorage: new Storage(),

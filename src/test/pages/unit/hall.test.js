@@ -11,8 +11,10 @@ const day = (from, until) => ({ open_periods: [{ start_time: at(from).toJSON(), 
 
 test('a screen joins opening periods across midnight, and an area inherits those of its branch', () => {
   const hours = new Hours('Main');
-  hours.periods.set('', periods([day('04T08:00', '05T00:00'), day('05T00:00', '05T02:00'), {},
-    day('07T08:00', '07T20:00')]));
+  hours.periods.set(
+    '',
+    periods([day('04T08:00', '05T00:00'), day('05T00:00', '05T02:00'), {}, day('07T08:00', '07T20:00')]),
+  );
   hours.periods.set('Attic', []);
   assert.deepEqual(hours.closes('Hall', at('04T08:00')), at('05T02:00'));
   assert.equal(hours.closes('Hall', at('05T02:00')), undefined);
@@ -33,7 +35,10 @@ for (const [warning, addresses] of [
   ['codes-bad-address', ['seats.example.org', 'ftp://example.org', '', `https://${'a.'.repeat(80)}org`]],
 ]) {
   test(`the address for printed codes gets the warning: ${warning ?? 'none'}`, () => {
-    assert.deepEqual(addresses.map(warningFor), addresses.map(() => warning));
+    assert.deepEqual(
+      addresses.map(warningFor),
+      addresses.map(() => warning),
+    );
   });
 }
 
@@ -43,7 +48,10 @@ test('printed codes use only the origin of the address', () => {
 });
 
 test('the kiosk first offers an area with seats, although a group room is first by name', async () => {
-  const seats = [{ label: 'G1', area: 'Rooms', features: ['group_room'] }, { label: 'R1', area: 'Hall' }];
+  const seats = [
+    { label: 'G1', area: 'Rooms', features: ['group_room'] },
+    { label: 'R1', area: 'Hall' },
+  ];
   const visit = Object.assign(new Visit(undefined, 'Main'), {
     ask: async () => ({ branches: [], time_zone: 'UTC', days: [], areas: [], reservations: [], seats }),
   });
@@ -51,11 +59,24 @@ test('the kiosk first offers an area with seats, although a group room is first 
 });
 
 test('the kiosk offers a check-in only to somebody who is not at their seat', () => {
-  const card = (more) => markupOf(new Visit(undefined, 'Main').card({
-    reservation: { id: 1, status: 'CHECKED_IN', start_time: at('04T08:00'), end_time: at('04T09:00'), ...more },
-    label: 'R1',
-    actions: { reservation_id: 1, actions: [{ kind: 'CHECK_IN', allowed: true }, { kind: 'END', allowed: true }] },
-  }, false, () => {}));
+  const card = (more) =>
+    markupOf(
+      new Visit(undefined, 'Main').card(
+        {
+          reservation: { id: 1, status: 'CHECKED_IN', start_time: at('04T08:00'), end_time: at('04T09:00'), ...more },
+          label: 'R1',
+          actions: {
+            reservation_id: 1,
+            actions: [
+              { kind: 'CHECK_IN', allowed: true },
+              { kind: 'END', allowed: true },
+            ],
+          },
+        },
+        false,
+        () => {},
+      ),
+    );
   assert.doesNotMatch(card({}), /CHECK_IN/);
   assert.match(card({ away: true }), /CHECK_IN/);
   assert.match(card({ check_in_deadline: at('04T08:30') }), /CHECK_IN/);

@@ -12,7 +12,10 @@ const languageFile = (tag) => JSON.parse(readFileSync(new URL(`../languages/${ta
 /** Returns a section in the first preferred language. The tests of the server cover how it chooses among them. */
 function section(preferred, name) {
   const language = preferred.split(/[-,]/)[0];
-  const { language: { direction, formats, name: nativeName }, [name]: texts } = languageFile(language);
+  const {
+    language: { direction, formats, name: nativeName },
+    [name]: texts,
+  } = languageFile(language);
   return { language, direction, formats, languages: { [language]: nativeName }, englishPlurals: [], texts };
 }
 
@@ -33,7 +36,8 @@ export function load(url, context, next) {
   }
   const path = new URL(url).pathname.slice(1);
   const [, preferred, name] = path.match(/^texts\/(.+)\/(\w+)\.js$/) ?? [];
-  const source = name ? `export default ${JSON.stringify(section(preferred, name))}`
+  const source = name
+    ? `export default ${JSON.stringify(section(preferred, name))}`
     : readFileSync(new URL(path, path.startsWith('lib/') ? libraries : sources), 'utf8');
   return { format: 'module', source, shortCircuit: true };
 }

@@ -14,30 +14,38 @@ const period = (from, until) => ({ start_time: at(from).toJSON(), end_time: at(u
 beforeEach(() => {
   setNow('2026-03-04T10:07:30Z');
   useZone('UTC');
-  Object.assign(page, { rules: {}, laterRules: {}, start: undefined, minutes: 120,
-    open: [period('04T08:00', '04T20:00'), period('05T08:00', '05T20:00')] });
+  Object.assign(page, {
+    rules: {},
+    laterRules: {},
+    start: undefined,
+    minutes: 120,
+    open: [period('04T08:00', '04T20:00'), period('05T08:00', '05T20:00')],
+  });
 });
 
 /** Returns one line for each day, with the start times in UTC. */
-const offered = (open, rules, now) => [...starts(open, rules, at(now))]
-  .map(([day, all]) => [day.slice(8), ...all.map((each) => each.toJSON().slice(11, 16))].join(' '));
+const offered = (open, rules, now) =>
+  [...starts(open, rules, at(now))].map(([day, all]) =>
+    [day.slice(8), ...all.map((each) => each.toJSON().slice(11, 16))].join(' '),
+  );
 
 test('start times count from local midnight', () => {
   useZone('Asia/Kolkata');
-  assert.deepEqual(offered([period('04T04:00', '04T07:00')], { start_step_minutes: 60 }, '03T12:00'),
-    ['04 04:30 05:30']);
+  assert.deepEqual(offered([period('04T04:00', '04T07:00')], { start_step_minutes: 60 }, '03T12:00'), [
+    '04 04:30 05:30',
+  ]);
 });
 
 test('start times skip the hour that daylight saving removes', () => {
   useZone('Europe/Berlin');
-  assert.deepEqual(offered([period('29T00:00', '29T03:00')], { start_step_minutes: 40 }, '28T12:00'),
-    ['29 00:20 01:20 02:00']);
+  assert.deepEqual(offered([period('29T00:00', '29T03:00')], { start_step_minutes: 40 }, '28T12:00'), [
+    '29 00:20 01:20 02:00',
+  ]);
 });
 
 test('short steps are widened, and days that cannot be reserved yet are left out', () => {
   const open = [period('04T22:00', '05T00:00'), period('05T00:00', '05T09:00')];
-  assert.deepEqual(offered(open, { start_step_minutes: 10, ahead_days_max: 0 }, '04T22:30'),
-    ['04 22:40 23:00 23:20']);
+  assert.deepEqual(offered(open, { start_step_minutes: 10, ahead_days_max: 0 }, '04T22:30'), ['04 22:40 23:00 23:20']);
 });
 
 test('start times respect the required notice', () => {
@@ -49,8 +57,9 @@ test('start times respect the required notice', () => {
 });
 
 test('a slot that has begun before the library opens starts at opening time', () => {
-  assert.deepEqual(offered([period('05T09:00', '05T18:00')], { slots: '08:00-13:00, 13:00-18:00' }, '04T12:00'),
-    ['05 09:00 13:00']);
+  assert.deepEqual(offered([period('05T09:00', '05T18:00')], { slots: '08:00-13:00, 13:00-18:00' }, '04T12:00'), [
+    '05 09:00 13:00',
+  ]);
 });
 
 test('a reservation ends with one of the back-to-back slots, also after midnight', () => {
@@ -100,8 +109,10 @@ test('a stay ends at midnight or closing time if the next day cannot be reserved
 
 test('a day has the rules of the latest change up to it', () => {
   page.laterRules = { '2026-03-10': { minutes_max: 60 }, '2026-03-06': { minutes_max: 90 } };
-  assert.deepEqual(['05', '06', '09', '10'].map((day) => rulesOn(`2026-03-${day}`).minutes_max),
-    [undefined, 90, 90, 60]);
+  assert.deepEqual(
+    ['05', '06', '09', '10'].map((day) => rulesOn(`2026-03-${day}`).minutes_max),
+    [undefined, 90, 90, 60],
+  );
 });
 
 test('the first allowed start is proposed only while starting now is not allowed', () => {
@@ -116,13 +127,20 @@ test('the first allowed start is proposed only while starting now is not allowed
 test('a partly free seat offers durations up to its next reservation, and at least 15 minutes', () => {
   page.start = at('04T12:00');
   const freeUntil = (time) => ({ kind: 'short', until: at(time) });
-  assert.deepEqual(lengths(wanted(), freeUntil('04T14:30')).map(({ minutes, end }) => `${minutes} ${timeOfDay(end)}`),
-    ['60 13:00', '120 14:00', '0 14:30']);
-  assert.deepEqual(['04T12:14', '04T12:15'].map((time) => canHave({ now: freeUntil(time) }, wanted())), [false, true]);
+  assert.deepEqual(
+    lengths(wanted(), freeUntil('04T14:30')).map(({ minutes, end }) => `${minutes} ${timeOfDay(end)}`),
+    ['60 13:00', '120 14:00', '0 14:30'],
+  );
+  assert.deepEqual(
+    ['04T12:14', '04T12:15'].map((time) => canHave({ now: freeUntil(time) }, wanted())),
+    [false, true],
+  );
 });
 
 test('starts after midnight follow the rules and the release of the day that opened', () => {
   const rules = (day) => ({ ahead_days_max: 0, start_step_minutes: day === '2026-03-04' ? 60 : 15 });
-  assert.deepEqual(offered([period('04T22:00', '05T03:00'), period('05T22:00', '06T03:00')], rules, '04T12:00'),
-    ['04 22:00 23:00', '05 00:00 01:00']);
+  assert.deepEqual(offered([period('04T22:00', '05T03:00'), period('05T22:00', '06T03:00')], rules, '04T12:00'), [
+    '04 22:00 23:00',
+    '05 00:00 01:00',
+  ]);
 });

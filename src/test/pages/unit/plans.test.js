@@ -7,8 +7,12 @@ import { labelAfter } from '/staff/seats/labels.js';
 
 const row = (...xs) => xs.map((x, at) => ({ id: at + 1, label: `A${at + 1}`, position: { x, y: 400 } }));
 
-const smallestDistance = (points) => Math.min(...points.map((one, at) => Math.min(...points.slice(at + 1)
-  .map((other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y))))));
+const smallestDistance = (points) =>
+  Math.min(
+    ...points.map((one, at) =>
+      Math.min(...points.slice(at + 1).map((other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y)))),
+    ),
+  );
 
 for (const [labels, expected] of [
   ['Room 101 Seat 1,Room 102 Seat 1', '101·1,102·1'],
@@ -23,8 +27,12 @@ for (const [labels, expected] of [
 
 /** Returns the width of the student page's plan and the positions that it gives to the list's items. */
 function studentPlan(seats) {
-  const list = { children: seats.map(() => ({ style: {} })), style: {}, classList: { toggle() {} },
-    removeAttribute() {} };
+  const list = {
+    children: seats.map(() => ({ style: {} })),
+    style: {},
+    classList: { toggle() {} },
+    removeAttribute() {},
+  };
   const { width } = arrange({ querySelector: (css) => (css === '.room' ? list : null) }, seats);
   return { width, places: list.children.map(({ style }) => ({ x: parseFloat(style.left), y: parseFloat(style.top) })) };
 }
@@ -51,7 +59,13 @@ test('the hall screen turns a wide plan for an upright display, if it may', () =
     const { width, height } = hall.arrange(row(400, 800, 1200, 1600), [], { width: 720, height: 1280 }, mayTurn);
     return [width, height];
   };
-  assert.deepEqual([size(false), size(true)], [[412, 112], [112, 412]]);
+  assert.deepEqual(
+    [size(false), size(true)],
+    [
+      [412, 112],
+      [112, 412],
+    ],
+  );
 });
 
 test('labels continue their number and keep leading zeros', () => {
@@ -102,7 +116,10 @@ test('seats are numbered in reading order and spread evenly', () => {
   const draft = selectedRow(2400, 400, 800);
   draft.number('B08');
   draft.spread();
-  assert.deepEqual(draft.items.map(({ text, x }) => `${text} ${x}`), ['B10 2200', 'B08 200', 'B09 1200']);
+  assert.deepEqual(
+    draft.items.map(({ text, x }) => `${text} ${x}`),
+    ['B10 2200', 'B08 200', 'B09 1200'],
+  );
 });
 
 test('an opened plan needs saving only if it has seats without a position', () => {
@@ -125,8 +142,10 @@ const picture = { hash: 'a', width: 2000, height: 1000 };
 
 test('seats on a picture become smaller instead of moving', () => {
   const seats = row(400, 650, 1200, 1600, 2000, 2400, 2800, 3200);
-  assert.deepEqual(onPicture(seats, { picture }).seats.map(({ x, y }) => [x, y]),
-    seats.map(({ position }) => [position.x, 200]));
+  assert.deepEqual(
+    onPicture(seats, { picture }).seats.map(({ x, y }) => [x, y]),
+    seats.map(({ position }) => [position.x, 200]),
+  );
 });
 
 test('a new picture and another seat size keep unsaved moves and their undo steps', () => {
@@ -143,8 +162,16 @@ test('a new picture and another seat size keep unsaved moves and their undo step
 });
 
 test('unplaced seats fit on a picture of any shape', () => {
-  for (const [width, height] of [[4000, 500], [500, 4000], [3000, 2000]]) {
-    const draft = new Draft(Array.from({ length: 200 }, (_, id) => ({ id: id + 1 })), [], { hash: 'a', width, height });
+  for (const [width, height] of [
+    [4000, 500],
+    [500, 4000],
+    [3000, 2000],
+  ]) {
+    const draft = new Draft(
+      Array.from({ length: 200 }, (_, id) => ({ id: id + 1 })),
+      [],
+      { hash: 'a', width, height },
+    );
     assert.equal(draft.overlaps().size, 0);
     assert.ok(draft.items.every((each) => each.x + each.width <= draft.extent.width));
   }

@@ -9,7 +9,16 @@ import { clock, moment } from '/times.js';
 
 test('CSV cells are quoted, and none is a formula', () => {
   assert.equal(csv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');
-  assert.equal(csv([['@x', '+1'], ['say "hi"', 'a;\nb']], ';'), '"\'@x";"\'+1"\n"say ""hi""";"a;\nb"\n');
+  assert.equal(
+    csv(
+      [
+        ['@x', '+1'],
+        ['say "hi"', 'a;\nb'],
+      ],
+      ';',
+    ),
+    '"\'@x";"\'+1"\n"say ""hi""";"a;\nb"\n',
+  );
 });
 
 test('a table is imported as UTF-8', () => {
@@ -25,23 +34,37 @@ test('occupancy sums the areas, accepts numbers as strings, and is zero while cl
 });
 
 test('the week merges the hours of all areas in order, without closed hours', () => {
-  const hour = (weekday, number, open, used) =>
-    ({ weekday, hour: number, past_open_minutes: open, used_minutes: used });
-  const areas = [{ hours: [hour(2, 8, '60', '10'), hour(1, 23, 60, 5)] },
-    { hours: [hour(2, 8, '60', '20'), hour(3, 8, 0, 0)] }];
+  const hour = (weekday, number, open, used) => ({
+    weekday,
+    hour: number,
+    past_open_minutes: open,
+    used_minutes: used,
+  });
+  const areas = [
+    { hours: [hour(2, 8, '60', '10'), hour(1, 23, 60, 5)] },
+    { hours: [hour(2, 8, '60', '20'), hour(3, 8, 0, 0)] },
+  ];
   assert.deepEqual(figures.week(areas), [hour(1, 23, 60, 5), hour(2, 8, 120, 30)]);
 });
 
 test('a report has every day of its period, including closed ones', () => {
   const report = { first_day: '2028-02-28', last_day: '2028-03-01', days: [{ day: '2028-02-29', used_minutes: 5 }] };
-  assert.deepEqual(figures.everyDay(report).map((each) => `${each.day} ${each.used_minutes}`),
-    ['2028-02-28 0', '2028-02-29 5', '2028-03-01 0']);
+  assert.deepEqual(
+    figures.everyDay(report).map((each) => `${each.day} ${each.used_minutes}`),
+    ['2028-02-28 0', '2028-02-29 5', '2028-03-01 0'],
+  );
 });
 
 test('the effect of fewer seats follows from the minutes at each occupancy', () => {
   const area = { minutes_by_reserved_seats: ['100', '20', '3'] };
-  assert.deepEqual([1, 2, 4].map((seats) => figures.minutesWith(area, seats)), [123, 23, 0]);
-  assert.deepEqual([1, 2, 3].map((seats) => figures.minutesBeyond(area, seats)), [26, 3, 0]);
+  assert.deepEqual(
+    [1, 2, 4].map((seats) => figures.minutesWith(area, seats)),
+    [123, 23, 0],
+  );
+  assert.deepEqual(
+    [1, 2, 3].map((seats) => figures.minutesBeyond(area, seats)),
+    [26, 3, 0],
+  );
 });
 
 test('hours have a decimal place only below ten', () => {
@@ -61,10 +84,23 @@ test('restoring the saved value of a rule leaves nothing unsaved, and unknown ru
 test('rules apply in the order group, area, branch, library, and dated rules first', () => {
   const [branch, area, group] = ['Main', 'Hall', 'guests'];
   draft.scope = { branch, area, group };
-  draft.all = [{}, { branch }, { branch, first_day: '2026-07-01', last_day: '2026-07-31' }, { branch, area }, { group },
-    { branch: 'Other' }, { group: 'staff' }].map((scope, at) => ({ ...scope, minutes_max: at }));
+  draft.all = [
+    {},
+    { branch },
+    { branch, first_day: '2026-07-01', last_day: '2026-07-31' },
+    { branch, area },
+    { group },
+    { branch: 'Other' },
+    { group: 'staff' },
+  ].map((scope, at) => ({ ...scope, minutes_max: at }));
   const order = (day) => layersOn(day).map((each) => each.minutes_max);
-  assert.deepEqual([order('2026-07-31'), order('2026-08-01')], [[4, 3, 2, 1, 0], [4, 3, 1, 0]]);
+  assert.deepEqual(
+    [order('2026-07-31'), order('2026-08-01')],
+    [
+      [4, 3, 2, 1, 0],
+      [4, 3, 1, 0],
+    ],
+  );
 });
 
 test('a period of rules needs both days, in order', () => {

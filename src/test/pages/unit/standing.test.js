@@ -49,8 +49,10 @@ test('a seat is yours only if your reservation of it overlaps the period', () =>
 
 test('back-to-back opening periods close once, and a closed area closes immediately', () => {
   const open = [period('08:00', '12:00'), period('12:00', '14:00'), period('16:00', '20:00')];
-  assert.deepEqual(['09:00', '14:00', '16:00'].map((time) => closes(open, at(time))),
-    [at('14:00'), at('14:00'), at('20:00')]);
+  assert.deepEqual(
+    ['09:00', '14:00', '16:00'].map((time) => closes(open, at(time))),
+    [at('14:00'), at('14:00'), at('20:00')],
+  );
   assert.deepEqual([opensNext(open, at('15:00')), opensNext(open, at('16:00'))], [at('16:00'), undefined]);
 });
 

@@ -28,7 +28,11 @@ test('dates and times follow a change of the time zone, but calendar days do not
 });
 
 test('a long period past midnight names its last day', () => {
-  const ends = [['10:00', '10:00'], ['10:00', '00:00'], ['22:00', '02:00']]
+  const ends = [
+    ['10:00', '10:00'],
+    ['10:00', '00:00'],
+    ['22:00', '02:00'],
+  ]
     .map(([from, until]) => times.period(moment('2026-03-04', from), moment('2026-03-05', until)))
     .map((text) => simplified(text.split(' – ')[1]).replace(/^0(?=\d)/, ''));
   assert.deepEqual(ends, ['Thu 5 Mar 10:00', '0:00', '2:00']);
@@ -70,7 +74,8 @@ test('the server corrects the clock only if it is more than three seconds off', 
 });
 
 for (const [locale, expected] of [
-  ['en-GB', 'Tuesday 8 December 15:30'], ['en-US', 'Tuesday December 8 3:30 PM'],
+  ['en-GB', 'Tuesday 8 December 15:30'],
+  ['en-US', 'Tuesday December 8 3:30 PM'],
   ['de-DE', 'Tuesday 8 December 15:30'],
 ]) {
   test(`English uses the formats of the browser's region: ${locale}`, async () => {

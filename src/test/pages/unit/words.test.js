@@ -7,9 +7,15 @@ import { byName, count, localName, plain, say } from '/words.js';
 import { importIn, markupOf, setNow, simplified } from './environment.js';
 
 test('the count selects the plural form of the language', async () => {
-  assert.deepEqual([0, 1, 2].map((days) => simplified(count('span.days', days))), ['0 days', '1 day', '2 days']);
+  assert.deepEqual(
+    [0, 1, 2].map((days) => simplified(count('span.days', days))),
+    ['0 days', '1 day', '2 days'],
+  );
   const french = await importIn('fr-FR', '/words.js');
-  assert.deepEqual([0, 2].map((days) => simplified(french.count('span.days', days))), ['0 jour', '2 jours']);
+  assert.deepEqual(
+    [0, 2].map((days) => simplified(french.count('span.days', days))),
+    ['0 jour', '2 jours'],
+  );
 });
 
 test('the context selects a variant, and a label does not repeat the noun', () => {
@@ -24,7 +30,10 @@ test('values are inserted literally', () => {
 
 test('a local name falls back to the base language', () => {
   const names = { pt: 'Sala', 'pt-BR': 'Salão' };
-  assert.deepEqual(['pt-BR', 'pt-PT', 'de'].map((tag) => localName(names, tag)), ['Salão', 'Sala', undefined]);
+  assert.deepEqual(
+    ['pt-BR', 'pt-PT', 'de'].map((tag) => localName(names, tag)),
+    ['Salão', 'Sala', undefined],
+  );
 });
 
 test('names are sorted naturally and searched without accents', () => {
@@ -33,8 +42,14 @@ test('names are sorted naturally and searched without accents', () => {
 });
 
 test('rules use the singular for every number', () => {
-  const rules = { check_in_early_minutes: 1, check_in_late_minutes: 1, no_shows_max: 2, no_show_days: 1, pause_days: 1,
-    further_pause_days: '1' };
+  const rules = {
+    check_in_early_minutes: 1,
+    check_in_late_minutes: 1,
+    no_shows_max: 2,
+    no_show_days: 1,
+    pause_days: 1,
+    further_pause_days: '1',
+  };
   const text = markupOf(ruleLists(rules, ''));
   assert.match(text, /1 minute/);
   assert.match(text, /1 day/);

@@ -51,7 +51,9 @@ export class Problem extends Error {
    */
   afterOutage(then) {
     if (this.status === 0) {
-      outage ??= awaitServer().finally(() => { outage = undefined; });
+      outage ??= awaitServer().finally(() => {
+        outage = undefined;
+      });
       outage.then(then);
     }
   }
@@ -170,19 +172,23 @@ export function ask(path, what = {}) {
     }
   };
   if (verb === 'GET') {
-    return repeat(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax))
-      .finally(noteDuration);
+    return repeat(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax)).finally(
+      noteDuration,
+    );
   }
   const action = path + (intent ?? text);
   const sent = unanswered?.action === action && Date.now() < unanswered.until ? unanswered.request : request;
   unanswered = undefined;
-  return write(() => repeat(path, sent, writeMillisMax + (text?.length ?? 0) / bytesOfMilli, isPersistent)
-    .finally(noteDuration).catch((error) => {
-      if (isPersistent && error.isTemporary) {
-        unanswered = { action, request: sent, until: Date.now() + unansweredMillisMax };
-      }
-      throw error;
-    })).catch((error) => recover(error, path, what));
+  return write(() =>
+    repeat(path, sent, writeMillisMax + (text?.length ?? 0) / bytesOfMilli, isPersistent)
+      .finally(noteDuration)
+      .catch((error) => {
+        if (isPersistent && error.isTemporary) {
+          unanswered = { action, request: sent, until: Date.now() + unansweredMillisMax };
+        }
+        throw error;
+      }),
+  ).catch((error) => recover(error, path, what));
 }
 
 /**
@@ -200,7 +206,8 @@ async function repeat(path, request, millisMax, isPersistent = false) {
     // A read has no outcome to confirm. If the node timed out, it is only unable to answer right now.
     const isSlowRead = request.method === 'GET' && answer.reason === 'OUTCOME_UNKNOWN';
     const problem = isSlowRead ? new Problem(503, { reason: 'NOT_LEADER' }) : new Problem(status, answer);
-    if (problem.reason === 'DRAW_UNDER_WAY') { // the old key would only get this refusal again
+    if (problem.reason === 'DRAW_UNDER_WAY') {
+      // the old key would only get this refusal again
       request.headers = { ...request.headers, 'Idempotency-Key': key() };
     }
     const persists = isPersistent && navigator.onLine && problem.isTemporary;

@@ -47,8 +47,16 @@ drawWith(() => {
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', page.isBusy);
   const hadFocus = root.contains(document.activeElement);
-  render(page.user ? shell(currentPage())
-    : page.isSlow ? waits() : page.isKnown ? signIn([refusalSlot('top'), scanNote()]) : nothing, root);
+  render(
+    page.user
+      ? shell(currentPage())
+      : page.isSlow
+        ? waits()
+        : page.isKnown
+          ? signIn([refusalSlot('top'), scanNote()])
+          : nothing,
+    root,
+  );
   placeRefusal();
   if (hadFocus && !root.contains(document.activeElement)) {
     next()?.focus({ preventScroll: true });
@@ -72,11 +80,14 @@ function probe() {
 const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
 // Returns the button to focus after the focused button has disappeared.
-const next = () => ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
-  .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
+const next = () =>
+  ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
+    .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each)))
+    .find((each) => each);
 
-const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me'])
-  .filter((tab) => tab !== 'scan' || ('BarcodeDetector' in window && navigator.mediaDevices));
+const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']).filter(
+  (tab) => tab !== 'scan' || ('BarcodeDetector' in window && navigator.mediaDevices),
+);
 
 /** @param {unknown} content */
 const shell = (content) => html`
@@ -88,20 +99,26 @@ const shell = (content) => html`
     ${page.undo && !page.isBusy ? undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>
-    ${tabs.map((tab) => html`
+    ${tabs.map(
+      (tab) => html`
       <a href=${tab === 'seats' ? '/' : `/#${tab}`} class=${`to-${tab}`} @click=${(/** @type {Event} */ event) => {
-    event.preventDefault();
-    go(tab);
-  }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>
-        <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`)}
+        event.preventDefault();
+        go(tab);
+      }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>
+        <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`,
+    )}
   </nav>`;
 
 /** Counts what needs attention under "My seats". While the plan shows a later time, that includes due check-ins. */
 function badge() {
-  const number = newsCount() + (page.isSettled ? loanCount() : 0)
+  const number =
+    newsCount()
+    + (page.isSettled ? loanCount() : 0)
     + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isDue));
-  return number ? html`<b class="badge" aria-hidden="true">${number}</b>
-    <span class="unseen">${count('nav.news', number)}</span>` : nothing;
+  return number
+    ? html`<b class="badge" aria-hidden="true">${number}</b>
+    <span class="unseen">${count('nav.news', number)}</span>`
+    : nothing;
 }
 
 /** Starts the non-essential requests, and stores this version for offline use. */
@@ -126,7 +143,11 @@ arrive();
 restoreTime();
 
 // Render periodically, because the remaining time and the free seats depend on the clock.
-setInterval(() => { if (!document.hidden) { show(); } }, minute / 6);
+setInterval(() => {
+  if (!document.hidden) {
+    show();
+  }
+}, minute / 6);
 
 const refresh = () => {
   if (page.user && !document.hidden && !page.isBusy) {
@@ -138,7 +159,10 @@ const refresh = () => {
           page.live?.renew(); // the event stream may have failed silently too
         }
       })
-      .finally(() => { lookAfterPhone(); show(); });
+      .finally(() => {
+        lookAfterPhone();
+        show();
+      });
   }
 };
 setInterval(refresh, minute);
@@ -146,7 +170,9 @@ setInterval(refresh, minute);
 // A guest's answer causes no event, and the host may be watching for it during the first minutes.
 const guestPollsMax = 50;
 let guestPolls = 0;
-const watchesGuests = () => page.tab === 'mine' && !page.asOf
+const watchesGuests = () =>
+  page.tab === 'mine'
+  && !page.asOf
   && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
 setInterval(() => {
   guestPolls = watchesGuests() ? guestPolls + 1 : 0;
@@ -156,7 +182,10 @@ setInterval(() => {
 }, minute / 10);
 
 window.addEventListener('online', refresh);
-window.addEventListener('offline', () => { page.live?.lose(); refresh(); });
+window.addEventListener('offline', () => {
+  page.live?.lose();
+  refresh();
+});
 document.addEventListener('visibilitychange', refresh);
 
 document.addEventListener('keydown', (event) => {

@@ -15,7 +15,8 @@ async function copyText(source) {
   try {
     await navigator.clipboard.writeText(source.textContent ?? '');
     return true;
-  } catch { // the Clipboard API requires HTTPS
+  } catch {
+    // the Clipboard API requires HTTPS
     getSelection()?.selectAllChildren(source);
     return document.execCommand('copy');
   }

@@ -17,50 +17,55 @@ const tell = await loadTexts('account');
  * @param {(values: Record<string, any>) => Promise<any>} send
  * @returns {Promise<any>}
  */
-const showForm = (title, fields, send, button = tell('factor.continue')) => new Promise((resolve) => {
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'terms credentials' });
-  const end = (/** @type {unknown} */ result) => {
-    resolve(result);
-    closeDialog(dialog);
-    dialog.remove();
-  };
-  const cancel = () => end(undefined);
-  const submit = async (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    if (dialog.hasAttribute('aria-busy')) {
-      return;
-    }
-    dialog.setAttribute('aria-busy', 'true');
-    draw('');
-    try {
-      end(await send(Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)))));
-    } catch (error) {
-      if (!(error instanceof Problem)) {
-        throw error;
+const showForm = (title, fields, send, button = tell('factor.continue')) =>
+  new Promise((resolve) => {
+    const dialog = Object.assign(document.createElement('dialog'), { className: 'terms credentials' });
+    const end = (/** @type {unknown} */ result) => {
+      resolve(result);
+      closeDialog(dialog);
+      dialog.remove();
+    };
+    const cancel = () => end(undefined);
+    const submit = async (/** @type {SubmitEvent} */ event) => {
+      event.preventDefault();
+      if (dialog.hasAttribute('aria-busy')) {
+        return;
       }
-      draw(error.reason === 'CREDENTIALS_WRONG' ? say('me.old-wrong') : error.message);
-      dialog.querySelector('input')?.select();
-    } finally {
-      dialog.removeAttribute('aria-busy');
-    }
-  };
-  const draw = (/** @type {string} */ problem) => render(html`
+      dialog.setAttribute('aria-busy', 'true');
+      draw('');
+      try {
+        end(await send(Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)))));
+      } catch (error) {
+        if (!(error instanceof Problem)) {
+          throw error;
+        }
+        draw(error.reason === 'CREDENTIALS_WRONG' ? say('me.old-wrong') : error.message);
+        dialog.querySelector('input')?.select();
+      } finally {
+        dialog.removeAttribute('aria-busy');
+      }
+    };
+    const draw = (/** @type {string} */ problem) =>
+      render(
+        html`
     <form @submit=${submit}>
       <h2 id="credentials-title">${title}</h2>
       ${fields}
       ${problem ? html`<p class="alert" role="alert">${problem}</p>` : nothing}
       <button class="main wide">${button}</button>
       <button class="quiet wide" type="button" @click=${cancel}>${tell('factor.cancel')}</button>
-    </form>`, dialog);
-  dialog.setAttribute('aria-labelledby', 'credentials-title');
-  dialog.addEventListener('cancel', cancel);
-  dialog.addEventListener('close', cancel);
-  dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
-  draw('');
-  document.body.append(dialog);
-  openDialog(dialog);
-  dialog.querySelector('input')?.focus({ preventScroll: true });
-});
+    </form>`,
+        dialog,
+      );
+    dialog.setAttribute('aria-labelledby', 'credentials-title');
+    dialog.addEventListener('cancel', cancel);
+    dialog.addEventListener('close', cancel);
+    dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
+    draw('');
+    document.body.append(dialog);
+    openDialog(dialog);
+    dialog.querySelector('input')?.focus({ preventScroll: true });
+  });
 
 const codeField = () => html`
   <label class="field">${tell('factor.code')}
@@ -79,29 +84,42 @@ async function setUp(request, lead) {
   const { student_id: id, password, cookie, stay_signed_in: stays } = /** @type {any} */ (request.body);
   const body = { student_id: id, password };
   const setup = await ask('/v1/sessions:beginSecondFactor', { ...request, body });
-  return showForm(tell('factor.set-up'), html`
+  return showForm(
+    tell('factor.set-up'),
+    html`
     <p>${lead}</p>
     <img alt=${tell('factor.picture')} src="data:image/svg+xml,${encodeURIComponent(setup.qr_code)}">
     <p>${tell('factor.secret')} <code dir="ltr">${setup.secret.match(/.{4}/g).join(' ')}</code></p>
     ${codeField()}`,
-  (values) => ask('/v1/sessions', {
-    ...request, body: { ...body, ...values, cookie, stay_signed_in: stays, second_factor_setup_id: setup.setup_id },
-  }));
+    (values) =>
+      ask('/v1/sessions', {
+        ...request,
+        body: { ...body, ...values, cookie, stay_signed_in: stays, second_factor_setup_id: setup.setup_id },
+      }),
+  );
 }
 
 /** Asks for the password of the signed-in user, and returns whether a new session has begun. */
 export async function signInAgain() {
   if (isFromUniversity()) {
-    await showForm(tell('again.title'), html`<p>${tell('again.university')}</p>`, async () => {
-      await ask('/v1/sessions/current', { verb: 'DELETE' });
-      sessionEnds();
-      leaveUniversity();
-    }, say('sign-out'));
+    await showForm(
+      tell('again.title'),
+      html`<p>${tell('again.university')}</p>`,
+      async () => {
+        await ask('/v1/sessions/current', { verb: 'DELETE' });
+        sessionEnds();
+        leaveUniversity();
+      },
+      say('sign-out'),
+    );
     return false;
   }
   const { user } = await ask('/v1/sessions/current');
-  return Boolean(await showForm(tell('again.title'), html`<p>${tell('again.password')}</p>${passwordField()}`,
-    (values) => ask('/v1/sessions', { verb: 'POST', body: { student_id: user.student_id, ...values, cookie: true } })));
+  return Boolean(
+    await showForm(tell('again.title'), html`<p>${tell('again.password')}</p>${passwordField()}`, (values) =>
+      ask('/v1/sessions', { verb: 'POST', body: { student_id: user.student_id, ...values, cookie: true } }),
+    ),
+  );
 }
 
 /**
@@ -113,15 +131,19 @@ export async function signInAgain() {
 export async function complete(refusal, path, request) {
   let response;
   if (refusal.reason === 'SIGN_IN_AGAIN') {
-    response = await signInAgain() && await ask(path, request);
+    response = (await signInAgain()) && (await ask(path, request));
   } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
     response = await setUp(request, tell('factor.required'));
-    if (path.endsWith(':redeem')) { // the code is used up, also if the user has cancelled
+    if (path.endsWith(':redeem')) {
+      // the code is used up, also if the user has cancelled
       refusal.message = `${say('me.password-set')} ${refusal.message}`;
     }
   } else {
-    response = await showForm(tell('factor.title'), html`${codeField()}<p class="small">${tell('factor.lost')}</p>`,
-      (values) => ask(path, { ...request, body: { ...request.body, ...values } }));
+    response = await showForm(
+      tell('factor.title'),
+      html`${codeField()}<p class="small">${tell('factor.lost')}</p>`,
+      (values) => ask(path, { ...request, body: { ...request.body, ...values } }),
+    );
   }
   if (!response) {
     throw refusal;

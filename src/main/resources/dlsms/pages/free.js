@@ -13,8 +13,9 @@
   const { branch, area, language: wanted = document.documentElement.lang } = script.dataset;
   const tag = wanted.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'und';
   /** @type {import('./language.js').Section} */
-  const { language, direction, texts, englishPlurals } =
-    (await import(new URL(`/texts/${tag}/widget.js`, script.src).href)).default;
+  const { language, direction, texts, englishPlurals } = (
+    await import(new URL(`/texts/${tag}/widget.js`, script.src).href)
+  ).default;
   const plurals = new Intl.PluralRules(englishPlurals.includes('free') ? 'en' : language);
 
   const list = document.createElement('ul');
@@ -47,7 +48,8 @@
     const count = document.createElement('strong');
     const text = texts[`free_${plurals.select(seats)}`] ?? texts.free_other ?? texts.free;
     count.textContent = open
-      ? text.replace(/\{\{free\}\}/g, `${free}`).replace(/\{\{seats\}\}/g, `${seats}`) : texts.closed;
+      ? text.replace(/\{\{free\}\}/g, `${free}`).replace(/\{\{seats\}\}/g, `${seats}`)
+      : texts.closed;
     return item(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);
   }
 
@@ -56,7 +58,10 @@
     setTimeout(() => stop.abort(), answerMillisMax);
     const places = await fetch(new URL('/v1/free', script.src), { credentials: 'omit', signal: stop.signal })
       .then((answer) => answer.json())
-      .then((answer) => chosen(answer.branches ?? []), () => []);
+      .then(
+        (answer) => chosen(answer.branches ?? []),
+        () => [],
+      );
     list.replaceChildren(...(places.length ? places.map(line) : [item('unknown', texts.unknown)]));
   }
 

@@ -16,7 +16,8 @@ const preferencesMax = 10;
 
 /** The language that the user has chosen on this device, followed by the browser's languages. */
 export const preferred = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
-  .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag)).slice(0, preferencesMax);
+  .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag))
+  .slice(0, preferencesMax);
 
 const linked = document.getElementById('texts')?.getAttribute('href');
 const stored = localStorage.getItem(storageKey);
@@ -29,12 +30,13 @@ export const textsAddress = chosen ? linked?.replace(/[^/]+$/, `${chosen},$&`) :
 const texts = textsAddress && import(textsAddress).catch(() => import(linked ?? ''));
 
 /** The HTML of earlier releases has no link to the texts. @param {string} name @returns {Promise<Section>} */
-export const loadSection = async (name) => (texts ? (await texts).default[name]
-  : (await import(`/texts/${preferred}/${name}.js`)).default);
+export const loadSection = async (name) =>
+  texts ? (await texts).default[name] : (await import(`/texts/${preferred}/${name}.js`)).default;
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */
 export const pageSections = Promise.all(
-  ['student', 'refusals', ...document.documentElement.dataset.texts?.split(' ') ?? []].map(loadSection));
+  ['student', 'refusals', ...(document.documentElement.dataset.texts?.split(' ') ?? [])].map(loadSection),
+);
 
 /** @param {string} tag */
 export function speak(tag) {

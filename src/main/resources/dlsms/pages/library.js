@@ -45,13 +45,19 @@ export function links(library = known) {
     ['library.privacy', library.privacy_url],
     ['library.accessibility', library.accessibility_url],
   ]).filter(([, address]) => address);
-  return all.length ? html`<p class="library-links">${all.map(([text, address]) => html`
-    <a href=${address ?? ''} rel="noopener">${say(text)}</a>`)}</p>` : nothing;
+  return all.length
+    ? html`<p class="library-links">${all.map(
+        ([text, address]) => html`
+    <a href=${address ?? ''} rel="noopener">${say(text)}</a>`,
+      )}</p>`
+    : nothing;
 }
 
 export const languageButtons = () => html`
-  <p class="languages">${Object.entries(languages).map(([tag, name]) => html`
-    <button class="quiet" lang=${tag} aria-pressed=${tag === language} @click=${() => speak(tag)}>${name}</button>`)}
+  <p class="languages">${Object.entries(languages).map(
+    ([tag, name]) => html`
+    <button class="quiet" lang=${tag} aria-pressed=${tag === language} @click=${() => speak(tag)}>${name}</button>`,
+  )}
   </p>`;
 
 /** The id of the user whose language this page has reported. */
@@ -65,11 +71,17 @@ let reported = 0;
 export function rememberLanguage(user) {
   if (user?.id && user.id !== reported && !user.language && language !== user.page_language) {
     reported = user.id;
-    requestAnimationFrame(() => setTimeout(() => fetch('/v1/users/me/messageSettings', {
-      method: 'PATCH',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ page_language: language }),
-    }).then((response) => response.json()).catch(() => {})));
+    requestAnimationFrame(() =>
+      setTimeout(() =>
+        fetch('/v1/users/me/messageSettings', {
+          method: 'PATCH',
+          headers: { 'Content-Type': 'application/json' },
+          body: JSON.stringify({ page_language: language }),
+        })
+          .then((response) => response.json())
+          .catch(() => {}),
+      ),
+    );
   }
 }
 

@@ -66,14 +66,17 @@ async function run(what) {
 function draw() {
   document.title = say('seats.title');
   root.toggleAttribute('aria-busy', isBusy);
-  render(html`
+  render(
+    html`
     <main class="reads desk">
       ${brand()}
       ${link ? shown(link) : title()}
       ${refused ? html`<p class="alert" role="alert">${refused}</p>` : nothing}
       ${refused && !link ? html`<a class="main" href="/">${say('mine.find')}</a>` : nothing}
       ${links()}
-    </main>`, root);
+    </main>`,
+    root,
+  );
 }
 
 const title = () => html`<h1 class="title">${say('seats.title')}</h1>`;
@@ -83,27 +86,44 @@ function shown({ action, state, reason, text, details, ...seat }) {
   const [before, button, after] = texts[/** @type {keyof typeof texts} */ (action)];
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
-    ? { from: when(time(seat.start_time)), until: ending(time(seat.end_time), time(seat.start_time)) } : {};
+    ? { from: when(time(seat.start_time)), until: ending(time(seat.end_time), time(seat.start_time)) }
+    : {};
   values.context = contextOf(seat.group_room);
   const place = [localName(seat.branch_names) ?? seat.branch, localName(seat.area_names) ?? seat.area]
-    .filter(Boolean).join(' · ');
+    .filter(Boolean)
+    .join(' · ');
   return html`
     ${place ? html`<small>${place}</small>` : nothing}
     ${seat.seat ? html`<h1>${seat.seat}</h1>` : title()}
-    ${state === 'POSSIBLE' ? html`
+    ${
+      state === 'POSSIBLE'
+        ? html`
       <p class="state">${say(before, values)}</p>
       <button class="main wide" ?disabled=${isBusy} @click=${() => run(':use')}>${say(button, values)}</button>`
-    : state === 'DONE' ? html`
+        : state === 'DONE'
+          ? html`
       <p class="state free" role="status">${say(after, values)}</p>
-      <a class="main" href="/#mine">${say('mine.title')}</a>` : html`
-      <p class="state" role="status">${action === 'TAKE_SEAT' && tooLate.includes(reason ?? '') ? say('link.offer-over')
-    : sentence({ reason, detail: text, details })}</p>
-      ${reason === 'TERMS_NOT_ACCEPTED' ? html`<a class="main" href="/#mine">${say('link.terms')}</a>`
-    : html`<a class="main" href="/">${say('mine.find')}</a>`}`}`;
+      <a class="main" href="/#mine">${say('mine.title')}</a>`
+          : html`
+      <p class="state" role="status">${
+        action === 'TAKE_SEAT' && tooLate.includes(reason ?? '')
+          ? say('link.offer-over')
+          : sentence({ reason, detail: text, details })
+      }</p>
+      ${
+        reason === 'TERMS_NOT_ACCEPTED'
+          ? html`<a class="main" href="/#mine">${say('link.terms')}</a>`
+          : html`<a class="main" href="/">${say('mine.find')}</a>`
+      }`
+    }`;
 }
 
 run();
 loadLibrary(draw);
 
 // Reload when the page becomes visible, because the link's state may have changed.
-document.addEventListener('visibilitychange', () => { if (!document.hidden) { run(); } });
+document.addEventListener('visibilitychange', () => {
+  if (!document.hidden) {
+    run();
+  }
+});

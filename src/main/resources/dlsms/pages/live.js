@@ -56,7 +56,8 @@ export class LiveSeats {
     setTimeout(() => this.changed(), patienceMillis + 1);
     clearTimeout(this.again);
     this.again = setTimeout(() => {
-      if (this.lostAt !== undefined && this.events) { // a server may accept but never respond
+      if (this.lostAt !== undefined && this.events) {
+        // a server may accept but never respond
         this.pause();
         this.look();
       }

@@ -19,7 +19,10 @@ const tell = await loadTexts('account');
  */
 
 const leads = /** @type {const} */ ({
-  request: 'reset.enter-id', sent: 'reset.on-its-way', 'has-code': 'reset.has-code', 'no-email': 'reset.by-contact',
+  request: 'reset.enter-id',
+  sent: 'reset.on-its-way',
+  'has-code': 'reset.has-code',
+  'no-email': 'reset.by-contact',
   staff: 'reset.staff',
 });
 
@@ -34,7 +37,9 @@ const typedId = () => /** @type {HTMLInputElement | null} */ (document.querySele
 /** Focuses the first empty field, or else the button, because the control that had the focus is gone. */
 function focusEmpty() {
   [...document.querySelectorAll('.sign-in form :is(input, button)')]
-    .map((each) => /** @type {HTMLInputElement} */ (each)).find((each) => !each.value)?.focus();
+    .map((each) => /** @type {HTMLInputElement} */ (each))
+    .find((each) => !each.value)
+    ?.focus();
 }
 
 /** Moves the focus after the next frame, in which the page renders. */
@@ -67,15 +72,22 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   };
   const request = (/** @type {SubmitEvent} */ event) => {
     const body = fields(event);
-    return attempt(() => ask('/v1/users:requestPasswordReset', { verb: 'POST', body })
-      .then(() => goTo('sent'), explain));
+    return attempt(() =>
+      ask('/v1/users:requestPasswordReset', { verb: 'POST', body }).then(() => goTo('sent'), explain),
+    );
   };
-  const redeem = (/** @type {SubmitEvent} */ event) => signInWith('/v1/sessions:redeem', fields(event),
-    (work) => attempt(() => work().catch(explain)), (user) => enter(user).finally(leave));
-  const back = () => attempt(async () => {
-    leave();
-    focusNext();
-  });
+  const redeem = (/** @type {SubmitEvent} */ event) =>
+    signInWith(
+      '/v1/sessions:redeem',
+      fields(event),
+      (work) => attempt(() => work().catch(explain)),
+      (user) => enter(user).finally(leave),
+    );
+  const back = () =>
+    attempt(async () => {
+      leave();
+      focusNext();
+    });
 
   focusNext();
   return () => html`
@@ -84,18 +96,26 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
       <p role="status">${tell(leads[step])}</p>
       <label class="field">${ways.password_reset && !isForStaff ? tell('reset.id-or-address') : idLabel}
         <input name="student_id" autocomplete="username" autocapitalize="none" required .value=${id}></label>
-      ${step === 'request' ? nothing : html`
+      ${
+        step === 'request'
+          ? nothing
+          : html`
         <label class="field">${tell('reset.code')}
           <input name="code" dir="ltr" autocomplete="one-time-code" spellcheck="false" required></label>
         <label class="field">${newPassword(ways).label}
           <input name="password" type="password" autocomplete="new-password" minlength=${newPassword(ways).min}
-            required></label>`}
+            required></label>`
+      }
       <button class="main wide">${step === 'request' ? tell('reset.send') : say('enter.with-code')}</button>
       ${step === 'sent' ? html`<p class="small">${tell('reset.not-received')}</p>` : nothing}
       ${ways.university || ways.directory ? html`<p class="small">${tell('reset.university')}</p>` : nothing}
       ${contact ? html`<p class="small">${tell('reset.contact', { contact })}</p>` : nothing}
     </form>
-    ${step === 'request' ? html`
-      <button class="quiet" @click=${() => attempt(() => goTo('has-code'))}>${tell('reset.skip')}</button>` : nothing}
+    ${
+      step === 'request'
+        ? html`
+      <button class="quiet" @click=${() => attempt(() => goTo('has-code'))}>${tell('reset.skip')}</button>`
+        : nothing
+    }
     <button class="quiet" @click=${back}>${tell('reset.back')}</button>`;
 }

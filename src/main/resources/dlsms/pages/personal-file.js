@@ -14,6 +14,8 @@ export const personalData = (user) => ask(`/v1/users/${user}/personalData`, { mi
 
 /** @param {PersonalData} data */
 export function saveData(data) {
-  saveFile(`library-data-${data.account.student_id}-${date(time(data.create_time))}.json`,
-    new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }));
+  saveFile(
+    `library-data-${data.account.student_id}-${date(time(data.create_time))}.json`,
+    new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }),
+  );
 }

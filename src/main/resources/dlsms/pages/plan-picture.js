@@ -25,7 +25,7 @@ export const addressOf = ({ hash }) => `/v1/pictures/${hash}`;
 export function extentOf(picture) {
   const { width = 1, height = 1 } = picture?.hash ? picture : {};
   const longer = Math.max(width, height);
-  return { width: whole * width / longer, height: whole * height / longer };
+  return { width: (whole * width) / longer, height: (whole * height) / longer };
 }
 
 /**

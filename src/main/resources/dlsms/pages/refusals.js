@@ -24,10 +24,19 @@ const minutesOfAnHour = 60;
  * @type {Record<string, string>}
  */
 const cases = {
-  directoryFailuresMax: 'directory', emailCodesMax: 'code', wrongEmailCodesMax: 'code', wrongScreenCodesMax: 'screen',
-  invitationsMax: 'invitations', mailServer: 'mail', testNotificationsMax: 'tests',
-  'disk-reserve': 'fault', clocksApartMax: 'fault',
-  unknownGuestsMax: 'guests', guestsMax: 'guests', wishesMax: 'wishes', allocationPlacesMax: 'places',
+  directoryFailuresMax: 'directory',
+  emailCodesMax: 'code',
+  wrongEmailCodesMax: 'code',
+  wrongScreenCodesMax: 'screen',
+  invitationsMax: 'invitations',
+  mailServer: 'mail',
+  testNotificationsMax: 'tests',
+  'disk-reserve': 'fault',
+  clocksApartMax: 'fault',
+  unknownGuestsMax: 'guests',
+  guestsMax: 'guests',
+  wishesMax: 'wishes',
+  allocationPlacesMax: 'places',
 };
 
 /** @param {Refused} refused @returns {string} */
@@ -40,7 +49,8 @@ export function sentence(refused) {
   const count = details.max ?? details.limit ?? details.people_min ?? details.confirmations_min ?? details.people;
   const values = { detail: detail ?? '', count, wait: wait(refused.retry_after_ms), ...valuesOf(details) };
   const said = say(text ?? 'NO_ANSWER', values);
-  if (detail && /\{\w+\}/.test(said)) { // the response lacks a value that the sentence needs
+  if (detail && /\{\w+\}/.test(said)) {
+    // the response lacks a value that the sentence needs
     return detail;
   }
   const says = [said];
@@ -94,8 +104,8 @@ function valueOf(name, value, start) {
  * @param {Date} moment
  * @param {Date} known
  */
-const when = (moment, known) => (date(moment) === date(known)
-  ? clock(moment) : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) }));
+const when = (moment, known) =>
+  date(moment) === date(known) ? clock(moment) : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) });
 
 /**
  * Formats a duration, such as “4 hours”.
@@ -104,8 +114,9 @@ const when = (moment, known) => (date(moment) === date(known)
  */
 function span(count, unit) {
   const areHours = unit === 'minute' && count > minutesOfAnHour && count % minutesOfAnHour === 0;
-  return new Intl.NumberFormat(locale, { style: 'unit', unit: areHours ? 'hour' : unit, unitDisplay: 'long' })
-    .format(areHours ? count / minutesOfAnHour : count);
+  return new Intl.NumberFormat(locale, { style: 'unit', unit: areHours ? 'hour' : unit, unitDisplay: 'long' }).format(
+    areHours ? count / minutesOfAnHour : count,
+  );
 }
 
 /**

@@ -54,13 +54,20 @@ export function words({ kind, until }) {
   const isFar = until && until.getTime() - libraryNow().getTime() > farMillis;
   const time = !until ? '' : isFar ? `${shortDay(until)}, ${clock(until)}` : clock(until);
   switch (kind) {
-    case 'free': return until ? say('seats.free-until', { time }) : say('seats.free');
-    case 'short': return say('seats.short', { time });
-    case 'taken': return until ? say('seats.taken-until', { time }) : say('seats.taken');
-    case 'offered': return say('seats.offered');
-    case 'closed': return until ? say('seats.closed-until', { time }) : say('seats.closed');
-    case 'lent': return until ? say('seats.lent-until', { day: lastDay(until) }) : say('seats.legend-lent');
-    default: return say('seats.yours');
+    case 'free':
+      return until ? say('seats.free-until', { time }) : say('seats.free');
+    case 'short':
+      return say('seats.short', { time });
+    case 'taken':
+      return until ? say('seats.taken-until', { time }) : say('seats.taken');
+    case 'offered':
+      return say('seats.offered');
+    case 'closed':
+      return until ? say('seats.closed-until', { time }) : say('seats.closed');
+    case 'lent':
+      return until ? say('seats.lent-until', { day: lastDay(until) }) : say('seats.legend-lent');
+    default:
+      return say('seats.yours');
   }
 }
 
@@ -75,8 +82,11 @@ function label({ seat, now }) {
   if (known?.kind === now.kind && known.until === until && known.zone === zoneNow()) {
     return known.text;
   }
-  const text = say(isRoom(seat) ? 'room.label' : 'seats.label',
-    { seat: nameOf(seat), people: seat.people ?? 1, state: words(now) });
+  const text = say(isRoom(seat) ? 'room.label' : 'seats.label', {
+    seat: nameOf(seat),
+    people: seat.people ?? 1,
+    state: words(now),
+  });
   labels.set(seat, { kind: now.kind, until, zone: zoneNow(), text });
   return text;
 }
@@ -109,14 +119,20 @@ export function shortNames(names, widthMax = letters) {
   const long = names.filter((name) => !fits(name)).map((name) => name.split(' '));
   const shared = long[0].filter((word) => !/\d/.test(word) && long.every((each) => each.includes(word)));
   const styles = names.map((name) => {
-    const own = name.split(' ').filter((word) => !shared.includes(word)).join(' ') || name;
+    const own =
+      name
+        .split(' ')
+        .filter((word) => !shared.includes(word))
+        .join(' ') || name;
     const numbers = name.match(/(\b[A-Z])?\d[\w.]*/g) ?? [];
     const last = numbers[numbers.length - 1];
     const initials = own.replace(/(\p{L})\p{L}*| /gu, '$1');
-    return [last ?? own, numbers.join('·') || own, initials, own, `…${[...name].slice(2 - widthMax).join('')}`]
-      .map((text) => (fits(name) ? name : cut(text)));
+    return [last ?? own, numbers.join('·') || own, initials, own, `…${[...name].slice(2 - widthMax).join('')}`].map(
+      (text) => (fits(name) ? name : cut(text)),
+    );
   });
-  return styles[0].map((_, style) => styles.map((each) => each[style]))
+  return styles[0]
+    .map((_, style) => styles.map((each) => each[style]))
     .reduce((best, next) => (new Set(next).size > new Set(best).size ? next : best));
 }
 
@@ -144,9 +160,14 @@ export function room(seats, chosen, area) {
   const shapes = isPlan ? shapesOf(area).map(drawn) : [];
   return html`
     <div class=${picture ? 'floor on-picture' : 'floor'}>
-      ${picture ? html`
+      ${
+        picture
+          ? html`
         <svg class="shapes" role="img" aria-label=${say('seats.picture')}>${backdrop(picture)}${shapes}</svg>`
-    : shapes.length ? html`<svg class="shapes" aria-hidden="true">${shapes}</svg>` : nothing}
+          : shapes.length
+            ? html`<svg class="shapes" aria-hidden="true">${shapes}</svg>`
+            : nothing
+      }
       <span id="filtered" hidden>${say('seats.filtered')}</span>
       <ul class="room" aria-label=${say('seats.plan')}>
         ${seats.map((each, at) => seatButton(each, names[at], chosen.includes(each), each === first))}</ul></div>`;
@@ -157,11 +178,15 @@ export function room(seats, chosen, area) {
  * @param {Shape} shape
  */
 function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
-  const label = !text ? nothing
-    : kind === 'WALL' ? svg`<text class="room-name" x=${x} y=${y} dx=".5em" dy="1em">${text}</text>`
-    : svg`<text x=${x + width / 2} y=${y + height / 2}>${text}</text>`;
-  const box = kind === 'LABEL' ? nothing
-    : svg`<rect class=${kind === 'WALL' ? 'wall' : 'table'} x=${x} y=${y} width=${width} height=${height}></rect>`;
+  const label = !text
+    ? nothing
+    : kind === 'WALL'
+      ? svg`<text class="room-name" x=${x} y=${y} dx=".5em" dy="1em">${text}</text>`
+      : svg`<text x=${x + width / 2} y=${y + height / 2}>${text}</text>`;
+  const box =
+    kind === 'LABEL'
+      ? nothing
+      : svg`<rect class=${kind === 'WALL' ? 'wall' : 'table'} x=${x} y=${y} width=${width} height=${height}></rect>`;
   return svg`${box}${label}`;
 }
 
@@ -201,8 +226,17 @@ export function arrange(floor, all, area) {
   shapes?.setAttribute('viewBox', [left - margin, top - margin, size.width / scale, size.height / scale].join(' '));
   shapes?.setAttribute('font-size', String(13 / scale));
   const [[x, lastX], [y, lastY]] = [ends(seats.map((each) => each.x)), ends(seats.map((each) => each.y))];
-  return !area?.picture?.hash ? size : { ...size, seats: { x: (x - left) * scale, y: (y - top) * scale,
-    width: (lastX - x) * scale + seatDistance, height: (lastY - y) * scale + seatDistance } };
+  return !area?.picture?.hash
+    ? size
+    : {
+        ...size,
+        seats: {
+          x: (x - left) * scale,
+          y: (y - top) * scale,
+          width: (lastX - x) * scale + seatDistance,
+          height: (lastY - y) * scale + seatDistance,
+        },
+      };
 }
 
 /**
@@ -215,7 +249,10 @@ export function arrange(floor, all, area) {
 /** @param {Seat[]} all @param {Area} [area] @returns {Placed} */
 function withoutPicture(all, area) {
   const given = all.map(place);
-  const corners = shapesOf(area).flatMap(({ x, y, width, height }) => [{ x, y }, { x: x + width, y: y + height }]);
+  const corners = shapesOf(area).flatMap(({ x, y, width, height }) => [
+    { x, y },
+    { x: x + width, y: y + height },
+  ]);
   const [first, last] = ends([...given, ...corners].map((each) => each.x));
   const cell = Math.max(typicalDistance(given) ?? cellMax, (last - first) / Math.max(columnsMax, given.length));
   return { cell, seats: separate(given, cell), corners };
@@ -232,12 +269,22 @@ export function onPicture(all, { picture }) {
   const extent = extentOf(picture);
   const given = all.map((seat) => stretched(place(seat), extent));
   const usual = Math.min(typicalDistance(given) ?? Infinity, cellOnPictureMax);
-  const { cell, seats } = [1, 0.8, 0.64, 0.5].map((share) => Math.max(share * usual, cellMin)).map((size) => {
-    const spots = separate(given, size);
-    return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== given[at]).length };
-  }).reduce((best, next) => (next.moved < best.moved ? next : best));
+  const { cell, seats } = [1, 0.8, 0.64, 0.5]
+    .map((share) => Math.max(share * usual, cellMin))
+    .map((size) => {
+      const spots = separate(given, size);
+      return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== given[at]).length };
+    })
+    .reduce((best, next) => (next.moved < best.moved ? next : best));
   const half = cell / 2;
-  return { cell, seats, corners: [{ x: half, y: half }, { x: extent.width - half, y: extent.height - half }] };
+  return {
+    cell,
+    seats,
+    corners: [
+      { x: half, y: half },
+      { x: extent.width - half, y: extent.height - half },
+    ],
+  };
 }
 
 /**
@@ -249,8 +296,10 @@ export function onPicture(all, { picture }) {
 export function centreSeats(viewport, { seats }, zoom) {
   if (seats) {
     const [frame, plan] = [viewport, viewport.children[0]].map((each) => each.getBoundingClientRect());
-    viewport.scrollBy(plan.x - frame.x + (seats.x + seats.width / 2) * zoom - viewport.clientWidth / 2,
-      plan.y - frame.y + (seats.y + seats.height / 2) * zoom - viewport.clientHeight / 2);
+    viewport.scrollBy(
+      plan.x - frame.x + (seats.x + seats.width / 2) * zoom - viewport.clientWidth / 2,
+      plan.y - frame.y + (seats.y + seats.height / 2) * zoom - viewport.clientHeight / 2,
+    );
   }
 }
 
@@ -258,8 +307,8 @@ export function centreSeats(viewport, { seats }, zoom) {
  * Returns the minimum and the maximum.
  * @param {number[]} numbers
  */
-const ends = (numbers) => numbers.reduce(([least, most], each) => [Math.min(least, each), Math.max(most, each)],
-  [Infinity, -Infinity]);
+const ends = (numbers) =>
+  numbers.reduce(([least, most], each) => [Math.min(least, each), Math.max(most, each)], [Infinity, -Infinity]);
 
 /** @param {Seat} seat */
 export const place = (seat) => ({ x: seat.position?.x ?? 0, y: seat.position?.y ?? 0 });
@@ -274,15 +323,19 @@ const distance = (one, other) => Math.max(Math.abs(one.x - other.x), Math.abs(on
  * @returns {number | undefined} undefined if there are too few points to tell
  */
 export function typicalDistance(points) {
-  const gaps = [...points].sort((one, other) => one.x - other.x).map((one, at, sorted) => {
-    let least = Infinity;
-    for (const step of [-1, 1]) {
-      for (let next = at + step; sorted[next] && Math.abs(sorted[next].x - one.x) < least; next += step) {
-        least = Math.min(least, distance(one, sorted[next]) || least);
+  const gaps = [...points]
+    .sort((one, other) => one.x - other.x)
+    .map((one, at, sorted) => {
+      let least = Infinity;
+      for (const step of [-1, 1]) {
+        for (let next = at + step; sorted[next] && Math.abs(sorted[next].x - one.x) < least; next += step) {
+          least = Math.min(least, distance(one, sorted[next]) || least);
+        }
       }
-    }
-    return least;
-  }).filter(Number.isFinite).sort((one, other) => one - other);
+      return least;
+    })
+    .filter(Number.isFinite)
+    .sort((one, other) => one - other);
   const median = gaps[Math.ceil(gaps.length / 2)];
   const usual = gaps.filter((gap) => gap >= 0.75 * Math.min(median, cellMax));
   return usual[Math.min(usual.length >> 1, 3)];
@@ -302,15 +355,23 @@ export function separate(points, cell, limit = { x: 0, y: 0 }) {
   /** @type {Map<number, number>} the radius at which the last search from a square ended */
   const searched = new Map();
   const square = (/** @type {Point} */ { x, y }) => Math.floor(x / size) * 1e6 + Math.floor(y / size);
-  const claim = (/** @type {Point} */ point) => [-1e6, 0, 1e6].every((x) => [-1, 0, 1].every((y) => {
-    const other = taken.get(square(point) + x + y);
-    return !other || distance(point, other) >= size;
-  })) && taken.set(square(point), point);
+  const claim = (/** @type {Point} */ point) =>
+    [-1e6, 0, 1e6].every((x) =>
+      [-1, 0, 1].every((y) => {
+        const other = taken.get(square(point) + x + y);
+        return !other || distance(point, other) >= size;
+      }),
+    ) && taken.set(square(point), point);
   const moved = (/** @type {Point} */ point) => {
     for (let far = searched.get(square(point)) ?? cell / 2; ; far += cell / 2) {
       searched.set(square(point), far);
       for (let aside = 0; aside <= far; aside = aside > 0 ? -aside : cell / 2 - aside) {
-        const spot = [[far, aside], [-far, aside], [aside, far], [aside, -far]]
+        const spot = [
+          [far, aside],
+          [-far, aside],
+          [aside, far],
+          [aside, -far],
+        ]
           .map(([x, y]) => ({ x: point.x + x, y: point.y + y }))
           .find((each) => (far > Math.max(limit.x, limit.y) || isInside(each)) && claim(each));
         if (spot) {

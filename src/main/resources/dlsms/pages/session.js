@@ -84,8 +84,8 @@ setInterval(() => {
  * Returns the label and the minimum length of a field for a new password.
  * @param {SignInWays} [here]
  */
-export const newPassword = (here) => (here?.strict ? { label: say('me.strong-password'), min: 12 }
-  : { label: say('me.new-password'), min: 8 });
+export const newPassword = (here) =>
+  here?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
 
 /**
  * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
@@ -139,7 +139,8 @@ async function answer() {
       }
     } catch (error) {
       const isWrong = error instanceof Problem && error.reason === 'CREDENTIALS_WRONG' && !error.details.account;
-      if (isWrong && path === '/v1/sessions' && !needsLink()) { // only this form has the button
+      if (isWrong && path === '/v1/sessions' && !needsLink()) {
+        // only this form has the button
         error.message = say('CREDENTIALS_WRONG-forgot');
       }
       if (tried === typed) {
@@ -183,11 +184,19 @@ const againMillis = 3_000;
 export function signInWays(known) {
   if (!isAsked) {
     isAsked = true;
-    ask('/v1/sessions:ways').catch(() => {
-      // Retry later, and meanwhile assume password sign-in, which most libraries use.
-      setTimeout(() => { isAsked = false; known(); }, againMillis);
-      return { passwords: true };
-    }).then((answer) => { ways = answer; known(); });
+    ask('/v1/sessions:ways')
+      .catch(() => {
+        // Retry later, and meanwhile assume password sign-in, which most libraries use.
+        setTimeout(() => {
+          isAsked = false;
+          known();
+        }, againMillis);
+        return { passwords: true };
+      })
+      .then((answer) => {
+        ways = answer;
+        known();
+      });
   }
   return ways;
 }
@@ -217,6 +226,9 @@ export const linkForm = (submit) => html`
  * @param {boolean} [stays] whether the user wants to stay signed in
  */
 export const universityLinks = ({ university_pages: found = ['/sign-in'] }, page = location.pathname, stays = false) =>
-  found.map((each) => html`
-    <a class="main" href=${`${each}?to=${encodeURIComponent(page)}${stays ? '&stay=yes' : ''}`}>${
-      say(found.length > 1 ? services[/** @type {'/sign-in'} */ (each)] : 'enter.university')}</a>`);
+  found.map(
+    (each) => html`
+    <a class="main" href=${`${each}?to=${encodeURIComponent(page)}${stays ? '&stay=yes' : ''}`}>${say(
+      found.length > 1 ? services[/** @type {'/sign-in'} */ (each)] : 'enter.university',
+    )}</a>`,
+  );

@@ -62,8 +62,8 @@ export function standing(seat, { from, until, closing }, mine) {
     return { kind: 'yours', until: undefined };
   }
   const taken = takenOf(seat);
-  const isClosedForGood = isClosed(seat)
-    && !taken.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
+  const isClosedForGood =
+    isClosed(seat) && !taken.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
   if (isClosedForGood || closing < until) {
     return { kind: 'closed', until: undefined };
   }
@@ -110,11 +110,12 @@ const freeFrom = (taken, end) =>
  */
 export function closes(open, from) {
   const follows = (/** @type {Date} */ last, /** @type {Period} */ each) =>
-    (time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last);
+    time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last;
   const end = open ? open.reduce(follows, from) : never;
   // If the loaded opening hours run out more than two days ahead, don't treat their end as a closing time.
   return open?.length && end >= time(open[open.length - 1].end_time) && end.getTime() - from.getTime() > 48 * 3.6e6
-    ? never : end;
+    ? never
+    : end;
 }
 
 /**
@@ -171,13 +172,14 @@ export const labelCharsMax = 80;
  * Whether a waitlist entry is still waiting: the user has not been notified and the requested period is not over.
  * @param {WaitlistEntry} entry
  */
-export const stillWaits = (entry) => !entry.notify_time
-  && (!entry.desired_end_time || time(entry.desired_end_time) > libraryNow());
+export const stillWaits = (entry) =>
+  !entry.notify_time && (!entry.desired_end_time || time(entry.desired_end_time) > libraryNow());
 
 /**
  * Returns a fingerprint of the current waitlist offers, used to detect changes.
  * @param {Seat[]} seats
  */
-export const offersOf = (seats) => seats.flatMap((seat) => (seat.taken ?? [])
-  .filter((each) => each.offered)
-  .map((each) => `${seat.id} ${each.start_time}`)).join();
+export const offersOf = (seats) =>
+  seats
+    .flatMap((seat) => (seat.taken ?? []).filter((each) => each.offered).map((each) => `${seat.id} ${each.start_time}`))
+    .join();

@@ -2,7 +2,13 @@
  * Loads a style sheet. Only the scripts of release 0.4 import this, and may still run in a browser after an upgrade.
  * @param {string} href
  */
-export const loadStyle = (href) => new Promise((done) => {
-  const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload: done, onerror: done });
-  document.head.append(link);
-});
+export const loadStyle = (href) =>
+  new Promise((done) => {
+    const link = Object.assign(document.createElement('link'), {
+      rel: 'stylesheet',
+      href,
+      onload: done,
+      onerror: done,
+    });
+    document.head.append(link);
+  });

@@ -34,12 +34,16 @@ let writing = 0;
  * Returns a control's fingerprint. It includes the label, because a relabelled control has a different action.
  * @param {Element | null | undefined} control
  */
-const looks = (control) => (control ? ['aria-label', 'aria-pressed', 'aria-expanded', 'href', 'value']
-  .map((each) => control.getAttribute(each)).join() + control.textContent?.trim() : '');
+const looks = (control) =>
+  control
+    ? ['aria-label', 'aria-pressed', 'aria-expanded', 'href', 'value'].map((each) => control.getAttribute(each)).join()
+      + control.textContent?.trim()
+    : '';
 
 /** @param {Tap} tap */
 function atPlaceOf({ box, isKey, writes }) {
-  const found = isKey ? document.activeElement
+  const found = isKey
+    ? document.activeElement
     : document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
   const control = found?.closest(controls);
   return looks(control) + (writes ? control?.closest(surroundings)?.textContent : '');
@@ -58,7 +62,8 @@ const observer = new MutationObserver(() => {
 });
 
 /** @param {MouseEvent} event @param {boolean} isKey */
-const isThere = ({ clientX: x, clientY: y }, isKey) => last?.isKey === isKey
+const isThere = ({ clientX: x, clientY: y }, isKey) =>
+  last?.isKey === isKey
   && (isKey || (x >= last.box.left && x <= last.box.right && y >= last.box.top && y <= last.box.bottom));
 
 /** @param {MouseEvent} event */
@@ -69,8 +74,12 @@ function tapped(event) {
   }
   const isKey = event.detail === 0;
   const isTooSoon = event.timeStamp < seenAt || (last?.writes && writing > 0);
-  if (last && isTooSoon && isThere(event, isKey)
-    && (last.writes || control !== last.control || looks(control) !== last.looks)) {
+  if (
+    last
+    && isTooSoon
+    && isThere(event, isKey)
+    && (last.writes || control !== last.control || looks(control) !== last.looks)
+  ) {
     event.preventDefault();
     event.stopImmediatePropagation();
     show(control);
@@ -82,7 +91,13 @@ function tapped(event) {
 /** @param {Element} control @param {boolean} isKey @param {number} at */
 function remember(control, isKey, at) {
   last = {
-    control, looks: looks(control), box: control.getBoundingClientRect(), isKey, at, writes: false, now: '',
+    control,
+    looks: looks(control),
+    box: control.getBoundingClientRect(),
+    isKey,
+    at,
+    writes: false,
+    now: '',
   };
   last.now = atPlaceOf(last);
   seenAt = last.at + seeMillis;
@@ -105,11 +120,15 @@ function pressed(event) {
   if (event.key === 'Enter' && target instanceof HTMLInputElement && !event.repeat) {
     const at = event.timeStamp;
     // Enter may click the form's button in a later task, so record the press when the key is released.
-    addEventListener('keyup', () => {
-      if (!last || last.at < at) {
-        remember(target, true, at);
-      }
-    }, { capture: true, once: true });
+    addEventListener(
+      'keyup',
+      () => {
+        if (!last || last.at < at) {
+          remember(target, true, at);
+        }
+      },
+      { capture: true, once: true },
+    );
   } else if (event.key === 'Enter' && event.repeat && !(target instanceof HTMLTextAreaElement)) {
     event.preventDefault(); // holding a key down counts as one press
   } else if (!isPress && last?.isKey) {

@@ -24,8 +24,15 @@ const shownIn = (translations = {}) =>
  */
 export const termsText = ({ text, url, translations }) => html`
   ${text ? html`<p class="terms-text" dir="auto">${localName(translations) ?? text}</p>` : nothing}
-  ${url ? html`<p>${document.querySelector('.kiosk') ? tell('terms.address', { url })
-    : html`<a href=${url} target="_blank" rel="noopener">${tell('terms.link')}</a>`}</p>` : nothing}`;
+  ${
+    url
+      ? html`<p>${
+          document.querySelector('.kiosk')
+            ? tell('terms.address', { url })
+            : html`<a href=${url} target="_blank" rel="noopener">${tell('terms.link')}</a>`
+        }</p>`
+      : nothing
+  }`;
 
 /**
  * Shows the terms, and returns whether the user accepts them.
@@ -33,27 +40,31 @@ export const termsText = ({ text, url, translations }) => html`
  * @param {boolean} haveChanged
  * @returns {Promise<boolean>}
  */
-const showDialog = (terms, haveChanged) => new Promise((resolve) => {
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'terms' });
-  const answer = (/** @type {boolean} */ accepts) => () => {
-    closeDialog(dialog);
-    dialog.remove();
-    resolve(accepts);
-  };
-  dialog.setAttribute('aria-labelledby', 'terms-title');
-  dialog.addEventListener('cancel', answer(false));
-  dialog.addEventListener('close', answer(false));
-  dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
-  render(html`
+const showDialog = (terms, haveChanged) =>
+  new Promise((resolve) => {
+    const dialog = Object.assign(document.createElement('dialog'), { className: 'terms' });
+    const answer = (/** @type {boolean} */ accepts) => () => {
+      closeDialog(dialog);
+      dialog.remove();
+      resolve(accepts);
+    };
+    dialog.setAttribute('aria-labelledby', 'terms-title');
+    dialog.addEventListener('cancel', answer(false));
+    dialog.addEventListener('close', answer(false));
+    dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
+    render(
+      html`
     <h2 id="terms-title" tabindex="-1">${title}</h2>
     <p>${tell(haveChanged ? 'terms.changed' : 'terms.first')}</p>
     ${termsText(terms)}
     <button class="main wide" @click=${answer(true)}>${tell('terms.accept')}</button>
-    <button class="quiet wide" @click=${answer(false)}>${tell('terms.decline')}</button>`, dialog);
-  document.body.append(dialog);
-  openDialog(dialog);
-  dialog.querySelector('h2')?.focus();
-});
+    <button class="quiet wide" @click=${answer(false)}>${tell('terms.decline')}</button>`,
+      dialog,
+    );
+    document.body.append(dialog);
+    openDialog(dialog);
+    dialog.querySelector('h2')?.focus();
+  });
 
 /**
  * Asks the user to accept the current terms, and returns whether the refused request should be sent again.
@@ -65,7 +76,7 @@ export async function askToAccept(token) {
     if (!terms.version || terms.version === user.terms_version) {
       return true;
     }
-    if (!await showDialog(terms, isRepeated || Boolean(user.terms_version))) {
+    if (!(await showDialog(terms, isRepeated || Boolean(user.terms_version)))) {
       return false;
     }
     try {

@@ -70,15 +70,24 @@ export const weekday = (number, length = 'long') =>
   format(new Date(Date.UTC(2024, 0, number)), { weekday: length, timeZone: 'UTC' });
 
 /** The days of the week as the API names them. */
-export const weekdays = /** @type {const} */ (
-  ['MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY']);
+export const weekdays = /** @type {const} */ ([
+  'MONDAY',
+  'TUESDAY',
+  'WEDNESDAY',
+  'THURSDAY',
+  'FRIDAY',
+  'SATURDAY',
+  'SUNDAY',
+]);
 
 /** @param {string} day such as `2026-12-24` */
 export const weekdayOf = (day) => weekdays[(new Date(day).getUTCDay() + 6) % 7];
 
 /** @param {readonly string[]} days as the API names them @param {'long' | 'short'} [length] */
-export const weekdayList = (days, length) => new Intl.ListFormat(locale)
-  .format(weekdays.flatMap((each, at) => (days.includes(each) ? [weekday(at + 1, length)] : [])));
+export const weekdayList = (days, length) =>
+  new Intl.ListFormat(locale).format(
+    weekdays.flatMap((each, at) => (days.includes(each) ? [weekday(at + 1, length)] : [])),
+  );
 
 /**
  * Formats a date with its year, for periods that last months.
@@ -118,9 +127,19 @@ export const timeOfDay = (moment) => format(moment, { hour: '2-digit', minute: '
 export function moment(date, time) {
   const wall = Date.parse(`${date}T${time}Z`);
   const shows = (/** @type {number} */ at) =>
-    Date.parse(`${format(new Date(at), {
-      year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit',
-    }, 'sv-SE').replace(' ', 'T')}Z`);
+    Date.parse(
+      `${format(
+        new Date(at),
+        {
+          year: 'numeric',
+          month: '2-digit',
+          day: '2-digit',
+          hour: '2-digit',
+          minute: '2-digit',
+        },
+        'sv-SE',
+      ).replace(' ', 'T')}Z`,
+    );
   const near = wall - (shows(wall) - wall);
   return new Date(near - (shows(near) - wall)); // repeat in case of a DST change
 }
@@ -166,7 +185,7 @@ export function span(minutes) {
  * @param {Date} moment
  */
 export const when = (moment) =>
-  (date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`);
+  date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`;
 
 /**
  * Formats the end of a period. A period of 12 hours or more that runs past midnight gets its last day, because
@@ -176,7 +195,8 @@ export const when = (moment) =>
 export function ending(until, from = libraryNow()) {
   const isLong = until.getTime() - from.getTime() >= 720 * minute;
   return isLong && date(new Date(until.getTime() - 1)) !== date(from)
-    ? `${shortDay(until)}, ${clock(until)}` : clock(until);
+    ? `${shortDay(until)}, ${clock(until)}`
+    : clock(until);
 }
 
 /** @param {Date} from @param {Date} until */

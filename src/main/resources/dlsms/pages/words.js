@@ -54,26 +54,34 @@ const englishRules = new Intl.PluralRules('en');
 const isolate = (value) => (sections[0].direction === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
 
 /** The language's words for a seat and a room. */
-const nouns = ['seats.seat', 'staff.seat-named', 'kiosk-seat'].flatMap((key) => [key, `${key}_room`])
-  .filter((key) => texts[key]).map((key) => texts[key].split(' {{')[0].toLowerCase());
+const nouns = ['seats.seat', 'staff.seat-named', 'kiosk-seat']
+  .flatMap((key) => [key, `${key}_room`])
+  .filter((key) => texts[key])
+  .map((key) => texts[key].split(' {{')[0].toLowerCase());
 
 /**
  * Drops the noun before a label that has one itself, to avoid “Room Study Room 2”.
  * @param {string} text
  * @param {string} label
  */
-const withoutRepeatedNoun = (text, label) => text.replace(/(\S+) (?=\{\{(?:seat|label)\}\})/g, (all, word) =>
-  (nouns.includes(word.toLowerCase()) && nouns.some((noun) => label.toLowerCase().includes(noun)) ? '' : all));
+const withoutRepeatedNoun = (text, label) =>
+  text.replace(/(\S+) (?=\{\{(?:seat|label)\}\})/g, (all, word) =>
+    nouns.includes(word.toLowerCase()) && nouns.some((noun) => label.toLowerCase().includes(noun)) ? '' : all,
+  );
 
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
 function translate(from, key, values, inEnglish = englishPlurals) {
   const plural = inEnglish.includes(key) ? englishRules : ownRules;
-  const text = from[`${key}_${values.context}`]
+  const text =
+    from[`${key}_${values.context}`]
     ?? from[`${key}_${plural.select(Number(values.quantity ?? values.count))}`]
-    ?? from[`${key}_other`] ?? from[key] ?? key;
+    ?? from[`${key}_other`]
+    ?? from[key]
+    ?? key;
   const label = values.seat ?? values.label;
-  return (label ? withoutRepeatedNoun(text, `${label}`) : text)
-    .replace(/\{\{(\w+)\}\}/g, (all, name) => isolate(values[name] ?? all));
+  return (label ? withoutRepeatedNoun(text, `${label}`) : text).replace(/\{\{(\w+)\}\}/g, (all, name) =>
+    isolate(values[name] ?? all),
+  );
 }
 
 /**
@@ -104,7 +112,7 @@ export async function loadTexts(name) {
  * @returns {string | undefined}
  */
 export const localName = (names, tag = language) =>
-  (tag ? names?.[tag] ?? localName(names, tag.replace(/-?[^-]+$/, '')) : undefined);
+  tag ? (names?.[tag] ?? localName(names, tag.replace(/-?[^-]+$/, ''))) : undefined;
 
 /** Returns a language's name. Accounts store the tag in lower case. */
 export const languageName = (tag = '') =>
@@ -123,5 +131,10 @@ const letters = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h'
  * Normalises a string for searching: lower case, without accents.
  * @param {string} text
  */
-export const plain = (text) => text.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]+/g, '')
-  .replace(/[ßıøđðłħþæœ]/g, (letter) => letters[letter]).trim();
+export const plain = (text) =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\u0300-\u036f]+/g, '')
+    .replace(/[ßıøđðłħþæœ]/g, (letter) => letters[letter])
+    .trim();

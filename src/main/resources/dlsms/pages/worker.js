@@ -37,10 +37,11 @@ async function keep({ linked, textsAddress }) {
   };
   const files = [...new Set([...linked, textsAddress])];
   await store(files);
-  if (!await isOfVersion(await kept.match('/', anyVariant))) {
-    const page = await fetch('/', { cache: 'force-cache' }).then(async (known) => (await isOfVersion(known) ? known
-      : fetch('/')));
-    if (!await isOfVersion(page)) {
+  if (!(await isOfVersion(await kept.match('/', anyVariant)))) {
+    const page = await fetch('/', { cache: 'force-cache' }).then(async (known) =>
+      (await isOfVersion(known)) ? known : fetch('/'),
+    );
+    if (!(await isOfVersion(page))) {
       return; // a node with another version has answered
     }
     await kept.put('/', page);
@@ -73,7 +74,7 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 async function file(request, clientId) {
   const client = await worker.clients.get(clientId);
   const isForStudents = !client || students.test(new URL(client.url).pathname);
-  return (isForStudents && await caches.match(request, anyVariant)) || fetch(request);
+  return (isForStudents && (await caches.match(request, anyVariant))) || fetch(request);
 }
 
 /** After this time without a response, the stored version is used. */
@@ -89,10 +90,12 @@ async function newestPage(request) {
     return fetch(request);
   }
   const stop = new AbortController(); // frees one of the few connections per host
-  const whole = fetch(request, { signal: stop.signal }).then(async (answer) => {
-    await store(await filesOf(await answer.clone().text()));
-    return answer.status === 429 || answer.status >= 500 ? kept : answer;
-  }).catch(() => kept);
+  const whole = fetch(request, { signal: stop.signal })
+    .then(async (answer) => {
+      await store(await filesOf(await answer.clone().text()));
+      return answer.status === 429 || answer.status >= 500 ? kept : answer;
+    })
+    .catch(() => kept);
   const chosen = await Promise.race([whole, new Promise((resolve) => setTimeout(resolve, patienceMillis, kept))]);
   if (chosen === kept) {
     stop.abort();
@@ -114,7 +117,7 @@ async function filesOf(page) {
 /** @param {string[]} files */
 async function store(files) {
   const kept = await caches.open(cache);
-  await Promise.all(files.map(async (file) => await kept.match(file, anyVariant) ?? kept.add(file)));
+  await Promise.all(files.map(async (file) => (await kept.match(file, anyVariant)) ?? kept.add(file)));
 }
 
 // Notifications -------------------------------------------------------------------------------------------------------

@@ -23,10 +23,15 @@ export function announcement(allocation) {
     ['terms.places', figure(allocation.place_count)],
     ['terms.period', periodOf(allocation)],
     ['terms.apply-until', moment(applyBy(allocation), zone)],
-    ['terms.who', html`${terms.groups.length ? joined(terms.groups) : tell('terms.everybody')}
-      <small>${tell(terms.unconfirmed_accounts ? 'terms.all-accounts' : 'terms.confirmed')}</small>`],
-    ['terms.weights', weights.length ? html`${joined(weights)}<small>${tell('terms.weights-mean')}</small>`
-      : tell('terms.no-weights')],
+    [
+      'terms.who',
+      html`${terms.groups.length ? joined(terms.groups) : tell('terms.everybody')}
+      <small>${tell(terms.unconfirmed_accounts ? 'terms.all-accounts' : 'terms.confirmed')}</small>`,
+    ],
+    [
+      'terms.weights',
+      weights.length ? html`${joined(weights)}<small>${tell('terms.weights-mean')}</small>` : tell('terms.no-weights'),
+    ],
     ['terms.number', source(terms.number)],
     ['terms.substitute', html`${source(terms.substitute)}<small>${tell('terms.substitute-counts')}</small>`],
     ['terms.answer', figure(terms.answer_hours)],
@@ -59,11 +64,18 @@ export function history(allocation) {
   return html`
     <section class="card" id="history" aria-labelledby="history-title">
       <h2 id="history-title">${tell('history.title')}</h2>
-      <ol class="steps">${steps.map((/** @type {Step} */ { at, what, isAhead }) => html`
-        <li class=${isAhead ? 'ahead' : ''}><small>${moment(at, allocation.time_zone)}</small>${what}</li>`)}</ol>
-      ${allocation.mismatch_count
-    ? html`<p>${tell('history.mismatches', { count: figure(allocation.mismatch_count),
-    quantity: allocation.mismatch_count })}</p>` : nothing}
+      <ol class="steps">${steps.map(
+        (/** @type {Step} */ { at, what, isAhead }) => html`
+        <li class=${isAhead ? 'ahead' : ''}><small>${moment(at, allocation.time_zone)}</small>${what}</li>`,
+      )}</ol>
+      ${
+        allocation.mismatch_count
+          ? html`<p>${tell('history.mismatches', {
+              count: figure(allocation.mismatch_count),
+              quantity: allocation.mismatch_count,
+            })}</p>`
+          : nothing
+      }
       <small>${tell('history.zone', { zone: allocation.time_zone })}</small>
     </section>`;
 }
@@ -91,10 +103,15 @@ function listSteps(allocation) {
 function numberSteps(allocation) {
   const { terms, substituted, draw_time: drawn } = allocation;
   const source = decidingSource(allocation);
-  const missed = substituted && !isFrozenAfter(allocation, terms.number) ? [{
-    at: terms.substitute.time,
-    what: html`${tell('history.substituted')} ${sourceLink(terms.number)}`,
-  }] : [];
+  const missed =
+    substituted && !isFrozenAfter(allocation, terms.number)
+      ? [
+          {
+            at: terms.substitute.time,
+            what: html`${tell('history.substituted')} ${sourceLink(terms.number)}`,
+          },
+        ]
+      : [];
   if (drawn) {
     const what = html`${tell('history.drawn')} ${sourceLink(source)}${copyable(allocation.number, 'number')}`;
     return [...missed, { at: drawn, what }];

@@ -45,7 +45,8 @@ export class Check {
 
   section() {
     const { draw, allocation, isDrawn } = this.record;
-    return draw.list ? html`
+    return draw.list
+      ? html`
       <section class="card" id="check" aria-labelledby="check-title">
         <h2 id="check-title">${tell('check.title')}</h2>
         <p>${tell(isDrawn ? 'check.about' : 'check.about-list')}</p>
@@ -53,17 +54,26 @@ export class Check {
         <button class="main wide" aria-disabled=${this.isRunning} @click=${() => this.run()}>
           ${tell(isDrawn ? 'check.run' : 'check.run-list')}</button>
         <div role="status">${this.verdict()}</div>
-        ${this.isRunning ? html`<progress aria-label=${tell('check.running')} value=${this.share}></progress>`
-    : nothing}
-        ${this.findings.length ? html`<ul class="findings">${this.findings.map((each) => this.finding(each))}</ul>`
-    : nothing}
+        ${
+          this.isRunning ? html`<progress aria-label=${tell('check.running')} value=${this.share}></progress>` : nothing
+        }
+        ${
+          this.findings.length
+            ? html`<ul class="findings">${this.findings.map((each) => this.finding(each))}</ul>`
+            : nothing
+        }
         <h3>${tell('compare.title')}</h3>
         <p>${tell('compare.about')}</p>
         ${this.comparison('hash')}
-        ${isDrawn ? html`${this.comparison('number')}
-          <small>${tell('compare.source')} ${sourceLink(decidingSource(allocation))}</small>` : nothing}
+        ${
+          isDrawn
+            ? html`${this.comparison('number')}
+          <small>${tell('compare.source')} ${sourceLink(decidingSource(allocation))}</small>`
+            : nothing
+        }
         ${this.files()}
-      </section>` : nothing;
+      </section>`
+      : nothing;
   }
 
   verdict() {
@@ -71,17 +81,22 @@ export class Check {
       return html`<p class=${this.failure ? 'verdict differs' : ''}>${this.failure || tell('check.running')}</p>`;
     }
     const agrees = this.findings.every((each) => !each.differences.length);
-    return this.findings.length ? html`<p class=${agrees ? 'verdict agrees' : 'verdict differs'}>
-      ${tell(!agrees ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>` : nothing;
+    return this.findings.length
+      ? html`<p class=${agrees ? 'verdict agrees' : 'verdict differs'}>
+      ${tell(!agrees ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
+      : nothing;
   }
 
   /** @param {import('./verify.js').Finding} finding */
   finding({ step, differences }) {
     const { list, draw } = this.record;
     const counts = {
-      tickets: figure(list.tickets.length), places: figure(list.places.length), rounds: figure(draw.rounds),
+      tickets: figure(list.tickets.length),
+      places: figure(list.places.length),
+      rounds: figure(draw.rounds),
     };
-    return differences.length ? html`
+    return differences.length
+      ? html`
       <li class="differs" data-step=${step}><b>${tell(`fails.${step}`)}</b>
         <ul>${differences.map((each) => html`<li>${each}</li>`)}</ul></li>`
       : html`<li class="agrees" data-step=${step}>${tell(`holds.${step}`, counts)}</li>`;
@@ -100,9 +115,9 @@ export class Check {
       <div class="comparison" id=${`compare-${what}`}>
         <label>${tell(`compare.${what}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
           @input=${(/** @type {Event} */ event) => {
-    this.pasted[what] = /** @type {HTMLInputElement} */ (event.target).value;
-    this.show();
-  }}></label>
+            this.pasted[what] = /** @type {HTMLInputElement} */ (event.target).value;
+            this.show();
+          }}></label>
         <p role="status" class=${!value ? 'small' : agrees ? 'agrees' : 'differs'}>
           ${pasted.trim() ? said : nothing}</p>
       </div>`;

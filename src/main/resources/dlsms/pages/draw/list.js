@@ -95,12 +95,20 @@ export const isFrozenAfter = ({ freeze_time: frozen }, source) => Date.parse(fro
  * @param {NumberSource} source
  */
 export function canonical(pasted, { count }) {
-  const text = pasted.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/\s+/g, ' ').toLowerCase();
+  const text = pasted
+    .normalize('NFKC')
+    .replace(/\p{Cf}/gu, '')
+    .replace(/\s+/g, ' ')
+    .toLowerCase();
   if (!count) {
     const digits = /"randomness" ?: ?"([^"]*)"/.exec(text)?.[1] ?? text;
     return /^(?:0x)?([0-9a-f]{64})$/.exec(digits.replace(/[ "]/g, ''))?.[1] ?? '';
   }
   const parts = text.split(/[ ,;.|/+、·•\p{Pd}]+/u).filter(Boolean);
   return parts.length === count && parts.every((part) => /^[0-9]{1,18}$/.test(part))
-    ? parts.map(BigInt).sort((one, other) => Number(one - other)).join('-') : '';
+    ? parts
+        .map(BigInt)
+        .sort((one, other) => Number(one - other))
+        .join('-')
+    : '';
 }

@@ -69,22 +69,34 @@ function arrive() {
 function show() {
   const title = one?.record.allocation.terms.title ?? tell('title');
   document.title = title;
-  render(html`
+  render(
+    html`
     <main>
       ${brand()}
       ${number ? html`<a class="back" href="/draw">${tell('all')}</a>` : nothing}
       <h1>${title}</h1>
-      ${one ? allocationPage(one) : all ? overview(all) : problem ? refusal(problem)
-    : html`<p role="status">${tell('loading')}</p>`}
+      ${
+        one
+          ? allocationPage(one)
+          : all
+            ? overview(all)
+            : problem
+              ? refusal(problem)
+              : html`<p role="status">${tell('loading')}</p>`
+      }
       ${languageButtons()}
       ${links()}
-    </main>`, root);
+    </main>`,
+    root,
+  );
 }
 
 /** @param {Problem} refused */
-const refusal = (refused) => (refused.isPassing || refused.status === 429 ? html`
+const refusal = (refused) =>
+  refused.isPassing || refused.status === 429
+    ? html`
   <p class="alert" role="alert">${refused.message}</p><button @click=${load}>${tell('again')}</button>`
-  : html`<p class="alert" role="alert">${refused.status < 500 ? tell('unknown') : refused.message}</p>`);
+    : html`<p class="alert" role="alert">${refused.status < 500 ? tell('unknown') : refused.message}</p>`;
 
 /** @param {Allocation} allocation */
 const whereAndWhen = (allocation) =>
@@ -93,16 +105,27 @@ const whereAndWhen = (allocation) =>
 /** @param {Allocation[]} allocations */
 const overview = (allocations) => html`
   <p>${tell('about')}</p>
-  ${allocations.length ? html`<ul class="allocations">${allocations.map((each) => html`
+  ${
+    allocations.length
+      ? html`<ul class="allocations">${allocations.map(
+          (each) => html`
     <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
-      ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`)}</ul>` : html`<p class="card">${tell('none')}</p>`}`;
+      ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`,
+        )}</ul>`
+      : html`<p class="card">${tell('none')}</p>`
+  }`;
 
 /** Renders the table of contents. It uses buttons instead of links because the URL fragment names a ticket. */
 const contents = () => html`
-  <nav class="buttons" aria-label=${tell('contents')}>${/** @type {const} */ ([
-    ['check', 'check.title'], ['tickets', 'contents.tickets'], ['places', 'terms.places'],
-    ['changes', 'contents.changes'], ['terms', 'terms.title'],
-  ]).map(([id, text]) => html`<button class="chip" @click=${() => goTo(id)}>${tell(text)}</button>`)}</nav>`;
+  <nav class="buttons" aria-label=${tell('contents')}>${
+    /** @type {const} */ ([
+      ['check', 'check.title'],
+      ['tickets', 'contents.tickets'],
+      ['places', 'terms.places'],
+      ['changes', 'contents.changes'],
+      ['terms', 'terms.title'],
+    ]).map(([id, text]) => html`<button class="chip" @click=${() => goTo(id)}>${tell(text)}</button>`)
+  }</nav>`;
 
 /** @param {string} id */
 function goTo(id) {
@@ -127,8 +150,12 @@ const allocationPage = ({ record: { allocation, draw }, tickets, check }) => htm
   ${draw.list ? announcement(allocation) : nothing}
   <section class="card" id="method" aria-labelledby="method-title">
     <h2 id="method-title">${tell('method.title')}</h2>
-    <ol>${/** @type {const} */ (['list', 'number', 'order', 'places', 'rounds']).map((step) => html`
-      <li>${tell(`method.${step}`)}</li>`)}</ol>
+    <ol>${
+      /** @type {const} */ (['list', 'number', 'order', 'places', 'rounds']).map(
+        (step) => html`
+      <li>${tell(`method.${step}`)}</li>`,
+      )
+    }</ol>
     <p>${tell('method.limits')}</p>
   </section>`;
 

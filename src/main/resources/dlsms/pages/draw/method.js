@@ -24,7 +24,8 @@ function pacer(progress) {
   return async (/** @type {number} */ share) => {
     if (performance.now() - since > workMillisMax) {
       progress(share);
-      await new Promise((resolve) => { // avoids timers, which hidden tabs throttle to 1 s
+      await new Promise((resolve) => {
+        // avoids timers, which hidden tabs throttle to 1 s
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = () => resolve(port1.close());
         port2.postMessage('');
@@ -42,10 +43,16 @@ export async function orderOf(number, tickets, progress) {
   const pause = pacer(progress);
   const hashed = [];
   for (let at = 0; at < tickets.length; at += ticketsAtOnce) {
-    hashed.push(...await Promise.all(tickets.slice(at, at + ticketsAtOnce).map(async (ticket) => {
-      const copies = Array.from({ length: ticket.weight }, (_, copy) => sha256(`${number} ${ticket.code} ${copy + 1}`));
-      return { ticket, hash: (await Promise.all(copies)).sort()[0] };
-    })));
+    hashed.push(
+      ...(await Promise.all(
+        tickets.slice(at, at + ticketsAtOnce).map(async (ticket) => {
+          const copies = Array.from({ length: ticket.weight }, (_, copy) =>
+            sha256(`${number} ${ticket.code} ${copy + 1}`),
+          );
+          return { ticket, hash: (await Promise.all(copies)).sort()[0] };
+        }),
+      )),
+    );
     await pause(at / tickets.length);
   }
   return hashed.sort((one, other) => (one.hash < other.hash ? -1 : 1)).map(({ ticket }) => ticket);
@@ -82,7 +89,10 @@ export async function placesOf(draw, order, places, progress) {
   /** @type {Set<number>} */
   const out = new Set();
   for (let done = 0; done <= draw.rounds; done++) {
-    const lost = changePlaces(out, draw.changes.filter((change) => change.after_round === done));
+    const lost = changePlaces(
+      out,
+      draw.changes.filter((change) => change.after_round === done),
+    );
     for (const claim of claims) {
       claim.place = claim.leavesAfter <= done || lost.has(claim.place) ? 0 : claim.place;
       claim.isKept = claim.place !== 0 && (claim.isKept || claim.keptAfter.includes(done));

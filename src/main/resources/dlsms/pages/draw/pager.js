@@ -44,9 +44,9 @@ export class Pager {
   field(label) {
     return html`<label>${label}<input type="search" autocomplete="off" spellcheck="false" .value=${this.query}
       @input=${(/** @type {Event} */ event) => {
-    this.search(/** @type {HTMLInputElement} */ (event.target).value);
-    this.show();
-  }}></label>`;
+        this.search(/** @type {HTMLInputElement} */ (event.target).value);
+        this.show();
+      }}></label>`;
   }
 
   /** @param {(row: Row) => unknown} item renders a row as an `li` */
@@ -61,7 +61,11 @@ export class Pager {
     return html`
       <p class="count small" role="status" tabindex="-1">${tell(shown.length ? 'pages.range' : 'pages.none', range)}</p>
       <ul class="rows">${shown.map(item)}</ul>
-      ${last > 0 ? html`<p class="buttons turns">${button('first', 0)}${button('previous', this.page - 1)}
-        ${button('next', this.page + 1)}${button('last', last)}</p>` : nothing}`;
+      ${
+        last > 0
+          ? html`<p class="buttons turns">${button('first', 0)}${button('previous', this.page - 1)}
+        ${button('next', this.page + 1)}${button('last', last)}</p>`
+          : nothing
+      }`;
   }
 }

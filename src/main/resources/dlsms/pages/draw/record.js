@@ -16,7 +16,11 @@ import { changePlaces } from './method.js';
 const codeDigitsMin = 4;
 
 /** @param {string} code */
-const digitsOf = (code) => code.normalize('NFKC').replace(/[\s\p{Pd}]/gu, '').toUpperCase();
+const digitsOf = (code) =>
+  code
+    .normalize('NFKC')
+    .replace(/[\s\p{Pd}]/gu, '')
+    .toUpperCase();
 
 export class DrawRecord {
   /** @param {Draw} draw */
@@ -31,12 +35,18 @@ export class DrawRecord {
      * @type {Ticket[]}
      */
     this.tickets = draw.tickets.map((ticket, at) => ({
-      ...ticket, weight: 0, wishes: [], anyOther: false, ...listed.get(ticket.code), rank: this.isDrawn ? at + 1 : 0,
+      ...ticket,
+      weight: 0,
+      wishes: [],
+      anyOther: false,
+      ...listed.get(ticket.code),
+      rank: this.isDrawn ? at + 1 : 0,
     }));
     this.byCode = new Map(this.tickets.map((ticket) => [digitsOf(ticket.code), ticket]));
     this.holders = new Map(this.tickets.filter((each) => each.place_id).map((each) => [each.place_id, each]));
-    this.places = [...draw.allocation.places]
-      .sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
+    this.places = [...draw.allocation.places].sort(
+      (one, other) => byName(one.area, other.area) || byName(one.label, other.label),
+    );
     this.byId = new Map(this.places.map((place) => [place.id, place]));
     this.hasUniqueLabels = new Set(this.places.map((place) => place.label)).size === this.places.length;
     /**
@@ -70,11 +80,20 @@ export class DrawRecord {
     if (!text) {
       return this.tickets;
     }
-    const places = new Set(this.places
-      .filter(({ id, label }) => plain(label) === text || plain(this.nameOf(id)) === text).map(({ id }) => id));
+    const places = new Set(
+      this.places
+        .filter(({ id, label }) => plain(label) === text || plain(this.nameOf(id)) === text)
+        .map(({ id }) => id),
+    );
     const isCode = digits.length >= codeDigitsMin || !places.size;
-    return [...this.byCode].filter(([code, ticket]) => (isCode && code.includes(digits))
-      || places.has(ticket.place_id) || ticket.wishes.some((wish) => places.has(wish))).map(([, ticket]) => ticket);
+    return [...this.byCode]
+      .filter(
+        ([code, ticket]) =>
+          (isCode && code.includes(digits))
+          || places.has(ticket.place_id)
+          || ticket.wishes.some((wish) => places.has(wish)),
+      )
+      .map(([, ticket]) => ticket);
   }
 
   /** @param {string} query */

@@ -12,7 +12,12 @@ const encoder = new TextEncoder();
 export async function sha256(text) {
   const bytes = encoder.encode(text);
   const hash = new DataView(crypto.subtle ? await crypto.subtle.digest('SHA-256', bytes) : digest(bytes));
-  return Array.from({ length: 8 }, (_, at) => hash.getUint32(4 * at).toString(16).padStart(8, '0')).join('');
+  return Array.from({ length: 8 }, (_, at) =>
+    hash
+      .getUint32(4 * at)
+      .toString(16)
+      .padStart(8, '0'),
+  ).join('');
 }
 
 /** @type {number[]} */
@@ -27,7 +32,7 @@ for (let number = 2; primes.length < 64; number++) {
  * Returns the first 32 bits of the fractional part of a root. SHA-256 defines its constants this way.
  * @param {number} root
  */
-const fraction = (root) => (root % 1) * 2 ** 32 | 0;
+const fraction = (root) => ((root % 1) * 2 ** 32) | 0;
 
 const constants = primes.map((prime) => fraction(Math.cbrt(prime))); // FIPS 180-4 §4.2.2
 const firstState = primes.slice(0, 8).map((prime) => fraction(Math.sqrt(prime))); // §5.3.3
@@ -67,8 +72,11 @@ function compress(state, message, block) {
     } else {
       const x = words[t - 15];
       const y = words[t - 2];
-      words[t] = words[t - 16] + (turn(x, 7) ^ turn(x, 18) ^ (x >>> 3))
-        + words[t - 7] + (turn(y, 17) ^ turn(y, 19) ^ (y >>> 10));
+      words[t] =
+        words[t - 16]
+        + (turn(x, 7) ^ turn(x, 18) ^ (x >>> 3))
+        + words[t - 7]
+        + (turn(y, 17) ^ turn(y, 19) ^ (y >>> 10));
     }
     const first = h + (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + ((e & f) ^ (~e & g)) + constants[t] + words[t];
     const second = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));

@@ -43,13 +43,19 @@ export class Tickets {
   chosen() {
     const { record, wanted } = this;
     const ticket = record.ticket(wanted);
-    const why = record.allocation.stage === 'ARCHIVED' ? 'stage.ARCHIVED'
-      : record.draw.list ? 'ticket.unknown' : 'ticket.not-public';
-    return wanted ? html`
+    const why =
+      record.allocation.stage === 'ARCHIVED'
+        ? 'stage.ARCHIVED'
+        : record.draw.list
+          ? 'ticket.unknown'
+          : 'ticket.not-public';
+    return wanted
+      ? html`
       <section class="card" id="ticket" aria-labelledby="ticket-title" tabindex="-1">
         <h2 id="ticket-title">${tell('ticket.title', { code: ticket?.code ?? wanted })}</h2>
         ${ticket ? this.details(ticket) : html`<p class="fate">${tell(why)}</p>`}
-      </section>` : nothing;
+      </section>`
+      : nothing;
   }
 
   /** @param {Ticket} ticket */
@@ -59,12 +65,20 @@ export class Tickets {
     const ahead = record.tickets.slice(0, rank - 1).filter((each) => !each.place_id && !each.leaving).length;
     return html`
       <p class="fate">${this.fate(ticket)}</p>
-      ${leaving ? html`<p>${this.at(leaving.time)}${byStaff.includes(leaving.why)
-    ? html` · ${reasonOf(leaving.reason)}` : nothing}</p>` : nothing}
+      ${
+        leaving
+          ? html`<p>${this.at(leaving.time)}${
+              byStaff.includes(leaving.why) ? html` · ${reasonOf(leaving.reason)}` : nothing
+            }</p>`
+          : nothing
+      }
       <p>${rank ? tell('ticket.rank', { rank: figure(rank), all: figure(record.tickets.length) }) : nothing}
         ${tell('ticket.weighs', { weight: ticket.weight })}
-        ${this.isRunning && !ticket.place_id && !leaving
-    ? tell('ticket.ahead', { count: figure(ahead), quantity: ahead }) : nothing}</p>
+        ${
+          this.isRunning && !ticket.place_id && !leaving
+            ? tell('ticket.ahead', { count: figure(ahead), quantity: ahead })
+            : nothing
+        }</p>
       ${ticket.kept_after.map((round) => html`<p>${tell('ticket.kept', { round })}</p>`)}
       ${leaving?.after_round ? html`<p>${tell('ticket.left-after', { round: leaving.after_round })}</p>` : nothing}
       <h3>${tell('ticket.wishes')}</h3>
@@ -96,7 +110,9 @@ export class Tickets {
     if (!ticket) {
       return this.record.out.has(id) ? tell('place.out') : this.record.isDrawn ? tell('place.free') : nothing;
     }
-    return ticket === own ? tell('place.own') : html`${tell(ticket.offered ? 'place.offered' : 'place.accepted')}
+    return ticket === own
+      ? tell('place.own')
+      : html`${tell(ticket.offered ? 'place.offered' : 'place.accepted')}
       ${link(ticket)} <span class="small holder-rank">${tell('tickets.rank', { rank: figure(ticket.rank) })}</span>`;
   }
 
@@ -104,12 +120,14 @@ export class Tickets {
     const { record } = this;
     const chosen = record.ticket(this.wanted);
     const wish = (/** @type {Ticket} */ ticket, /** @type {number} */ id) =>
-      (id === ticket.place_id ? html`<b>${record.nameOf(id)}</b> ` : html`<span>${record.nameOf(id)}</span> `);
-    return record.tickets.length ? html`
+      id === ticket.place_id ? html`<b>${record.nameOf(id)}</b> ` : html`<span>${record.nameOf(id)}</span> `;
+    return record.tickets.length
+      ? html`
       <section class="card" id="tickets" aria-labelledby="tickets-title">
         <h2 id="tickets-title">${tell(record.isDrawn ? 'tickets.drawn' : 'tickets.listed')}</h2>
         ${this.tickets.field(tell('tickets.search'))}
-        ${this.tickets.list((ticket) => html`
+        ${this.tickets.list(
+          (ticket) => html`
           <li aria-current=${ticket === chosen} data-code=${ticket.code}>
             ${ticket.rank ? html`<b class="rank">${tell('tickets.rank', { rank: figure(ticket.rank) })}</b>` : nothing}
             ${link(ticket)}
@@ -117,28 +135,38 @@ export class Tickets {
             <small class="wished">${tell('tickets.wishes', { weight: ticket.weight })}
               ${ticket.wishes.map((id) => wish(ticket, id))}
               ${ticket.anyOther ? html`<span>${tell('ticket.any')}</span>` : nothing}</small>
-          </li>`)}
-      </section>` : nothing;
+          </li>`,
+        )}
+      </section>`
+      : nothing;
   }
 
   placeList() {
-    return this.record.places.length ? html`
+    return this.record.places.length
+      ? html`
       <section class="card" id="places" aria-labelledby="places-title">
         <h2 id="places-title">${tell('terms.places')}</h2>
         ${this.places.field(tell('places.search'))}
-        ${this.places.list(({ id, area, label, kind }) => html`
+        ${this.places.list(
+          ({ id, area, label, kind }) => html`
           <li><b>${label}</b> <span class="small">${tell(/** @type {Text} */ (`kind.${kind}`))} · ${area}</span>
-            <span class="fate">${this.holder(id)}</span></li>`)}
-      </section>` : nothing;
+            <span class="fate">${this.holder(id)}</span></li>`,
+        )}
+      </section>`
+      : nothing;
   }
 
   changeList() {
-    return this.record.allocation.stage === 'ARCHIVED' ? nothing : html`
+    return this.record.allocation.stage === 'ARCHIVED'
+      ? nothing
+      : html`
       <section class="card" id="changes" aria-labelledby="changes-title">
         <h2 id="changes-title">${tell('changes.title')}</h2>
-        ${this.changes.rows.length
-    ? this.changes.list(({ at, what }) => html`<li><p><small>${this.at(at)}</small>${what()}</p></li>`)
-    : html`<p>${tell('changes.none')}</p>`}
+        ${
+          this.changes.rows.length
+            ? this.changes.list(({ at, what }) => html`<li><p><small>${this.at(at)}</small>${what()}</p></li>`)
+            : html`<p>${tell('changes.none')}</p>`
+        }
       </section>`;
   }
 

@@ -34,7 +34,13 @@ export async function verify(record, progress) {
     finding('list', hash === allocation.list_sha256 ? [] : [tell('differs.list', { hash })]),
     finding('terms', unmatched(list.termLines, termLines(allocation))),
     finding('places', unmatched(list.placeLines, placeLines(allocation))),
-    finding('tickets', [...unmatched(list.tickets.map((ticket) => ticket.code), codes), ...wrongWeights(record)]),
+    finding('tickets', [
+      ...unmatched(
+        list.tickets.map((ticket) => ticket.code),
+        codes,
+      ),
+      ...wrongWeights(record),
+    ]),
   ];
   if (!allocation.draw_time) {
     return findings;
@@ -46,20 +52,31 @@ export async function verify(record, progress) {
   return [
     ...findings,
     finding('number', numberDifferences(allocation)),
-    finding('order', order.flatMap(({ code }, at) => (code === codes[at] ? []
-      : [tell('differs.order', { rank: at + 1, computed: code, shown: codes[at] ?? tell('differs.none') })]))),
-    finding('rounds', draw.tickets.flatMap(({ code, place_id: shown }) => {
-      const computed = places.get(code) ?? 0;
-      return computed === shown ? []
-        : [tell('differs.place', { code, computed: placeName(computed), shown: placeName(shown) })];
-    })),
+    finding(
+      'order',
+      order.flatMap(({ code }, at) =>
+        code === codes[at]
+          ? []
+          : [tell('differs.order', { rank: at + 1, computed: code, shown: codes[at] ?? tell('differs.none') })],
+      ),
+    ),
+    finding(
+      'rounds',
+      draw.tickets.flatMap(({ code, place_id: shown }) => {
+        const computed = places.get(code) ?? 0;
+        return computed === shown
+          ? []
+          : [tell('differs.place', { code, computed: placeName(computed), shown: placeName(shown) })];
+      }),
+    ),
   ];
 }
 
 /** @param {DrawRecord} record */
 function wrongWeights({ list, allocation }) {
   const announced = [1, ...allocation.terms.weights.map(({ weight }) => weight)];
-  return list.tickets.filter(({ weight }) => !announced.includes(weight))
+  return list.tickets
+    .filter(({ weight }) => !announced.includes(weight))
     .map(({ code, weight }) => tell('differs.weight', { code, weight }));
 }
 
@@ -92,7 +109,8 @@ function unmatched(listed, shown) {
   const surplus = new Map();
   listed.forEach((line) => surplus.set(line, (surplus.get(line) ?? 0) + 1));
   shown.forEach((line) => surplus.set(line, (surplus.get(line) ?? 0) - 1));
-  return [...surplus].filter(([, count]) => count)
+  return [...surplus]
+    .filter(([, count]) => count)
     .map(([line, count]) => tell(count > 0 ? 'differs.only-list' : 'differs.only-page', { line }));
 }
 

@@ -32,5 +32,7 @@ export const stageOf = ({ stage }) => tell(/** @type {Text} */ (`stage.${stage}`
  * Renders a link to the site that publishes the public number.
  * @param {import('./list.js').NumberSource} source
  */
-export const sourceLink = ({ name, url }) => (/^https:\/\//i.test(url)
-  ? html`<a href=${url} rel="noopener noreferrer" target="_blank">${name}</a> (${url.split('/')[2]})` : name);
+export const sourceLink = ({ name, url }) =>
+  /^https:\/\//i.test(url)
+    ? html`<a href=${url} rel="noopener noreferrer" target="_blank">${name}</a> (${url.split('/')[2]})`
+    : name;

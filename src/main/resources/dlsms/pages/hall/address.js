@@ -15,7 +15,9 @@ const thisComputer = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?
 
 /** Private IP addresses, and names that only a local network resolves. */
 const thisNetwork = [
-  /^(10\.\d+|192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$/, /^\[(f[cd]..|fe80):/, /^[^.:]+$/,
+  /^(10\.\d+|192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$/,
+  /^\[(f[cd]..|fe80):/,
+  /^[^.:]+$/,
   /\.(local|lan|internal|home\.arpa)$/,
 ];
 
@@ -36,8 +38,13 @@ export function printedAddress() {
 
 function warning() {
   const host = printedAddress()?.hostname;
-  return !host ? 'codes-bad-address' : thisComputer.test(host) ? 'codes-local'
-    : thisNetwork.some((each) => each.test(host)) ? 'codes-network' : undefined;
+  return !host
+    ? 'codes-bad-address'
+    : thisComputer.test(host)
+      ? 'codes-local'
+      : thisNetwork.some((each) => each.test(host))
+        ? 'codes-network'
+        : undefined;
 }
 
 /**
@@ -58,5 +65,5 @@ export function addressField(changed) {
 }
 
 /** Renders a warning on each slip if the URL only works on this computer, so that staff don't hand the slip out. */
-export const slipWarning = () => (warning() === 'codes-local'
-  ? html`<small class="trial">${say('codes-trial')}</small>` : nothing);
+export const slipWarning = () =>
+  warning() === 'codes-local' ? html`<small class="trial">${say('codes-trial')}</small>` : nothing;

@@ -39,7 +39,15 @@ export function areaCards(areas, seats, hours, times, address) {
   const columns = Math.ceil(Math.sqrt(shown.length));
   return html`
     <main class="areas columns-${columns} ${shown.length > 2 * columns ? 'crowded' : ''}">
-      ${shown.map((area) => card(area, seats.filter((seat) => seat.area === area.id), hours, times, address))}
+      ${shown.map((area) =>
+        card(
+          area,
+          seats.filter((seat) => seat.area === area.id),
+          hours,
+          times,
+          address,
+        ),
+      )}
     </main>
     ${turns > 1 ? html`<aside class="turn">${turn + 1} / ${turns}</aside>` : nothing}`;
 }
@@ -64,7 +72,8 @@ function card(area, seats, hours, { now, known }, address) {
 function about(kind, seats, hours, now, closes) {
   if (kind === 'full') {
     const next = nextFree(seats, now);
-    return next && closes && next < closes ? say('hall-next', { time: clock(next), context: contextOfAll(seats) })
+    return next && closes && next < closes
+      ? say('hall-next', { time: clock(next), context: contextOfAll(seats) })
       : say('hall-none-today');
   }
   const lent = seats.filter((seat) => lentAt(seat, now)).length;
@@ -78,5 +87,8 @@ function about(kind, seats, hours, now, closes) {
  * Names up to two features that all of the seats have.
  * @param {Seat[]} seats
  */
-const shared = (seats) => features.filter((feature) => seats.every((seat) => seat.features?.includes(feature)))
-  .slice(0, 2).map((feature) => say(`hall-${feature}`, { context: contextOfAll(seats) }));
+const shared = (seats) =>
+  features
+    .filter((feature) => seats.every((seat) => seat.features?.includes(feature)))
+    .slice(0, 2)
+    .map((feature) => say(`hall-${feature}`, { context: contextOfAll(seats) }));

@@ -51,13 +51,23 @@ async function load() {
 function show() {
   document.title = say('codes-title');
   const address = printedAddress()?.origin;
-  render(html`<main>
+  render(
+    html`<main>
     <h1>${say('codes-title')}</h1>
-    ${page.notice ? html`<p class="alert" role="alert">${page.notice}
-      ${page.isSignedOut ? html`<a href="/">${say('codes-to-sign-in')}</a>` : nothing}</p>` : choices(address)}
+    ${
+      page.notice
+        ? html`<p class="alert" role="alert">${page.notice}
+      ${page.isSignedOut ? html`<a href="/">${say('codes-to-sign-in')}</a>` : nothing}</p>`
+        : choices(address)
+    }
     ${page.isKnown && !page.notice && !page.seats.length ? html`<p>${say('codes-none')}</p>` : nothing}
-    ${address && page.seats.length ? html`<ul class="codes">${page.seats.map((seat) => code(seat, address))}</ul>`
-      : nothing}</main>`, root);
+    ${
+      address && page.seats.length
+        ? html`<ul class="codes">${page.seats.map((seat) => code(seat, address))}</ul>`
+        : nothing
+    }</main>`,
+    root,
+  );
 }
 
 /** @param {string | undefined} address */
@@ -67,8 +77,9 @@ function choices(address) {
     <form @submit=${(/** @type {SubmitEvent} */ event) => event.preventDefault()}>
       <label>${say('codes-branch')} ${choice(page.branches, page.branch, (id) => choose(id, ''))}</label>
       <label>${say('codes-area')}
-        ${choice([{ id: '', name: say('codes-all') }, ...page.areas], page.area,
-    (id) => choose(page.branch, id))}</label>
+        ${choice([{ id: '', name: say('codes-all') }, ...page.areas], page.area, (id) =>
+          choose(page.branch, id),
+        )}</label>
       ${addressField(show)}
       <button class="main" type="button" ?disabled=${!address || !page.seats.length} @click=${() => print()}>
         ${say('codes-print')}</button>
@@ -77,8 +88,7 @@ function choices(address) {
 
 /** @param {Place[]} places @param {string} chosen @param {(id: string) => void} choosePlace */
 const choice = (places, chosen, choosePlace) => html`
-  <select @change=${(/** @type {Event} */ event) =>
-    choosePlace(/** @type {HTMLSelectElement} */ (event.target).value)}>
+  <select @change=${(/** @type {Event} */ event) => choosePlace(/** @type {HTMLSelectElement} */ (event.target).value)}>
     ${places.map(({ id, name }) => html`<option value=${id} ?selected=${id === chosen}>${name}</option>`)}</select>`;
 
 /** @param {string} branch @param {string} area */

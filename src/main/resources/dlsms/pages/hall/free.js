@@ -21,8 +21,10 @@ export const contextOfAll = (seats) => contextOf(seats.length > 0 && seats.every
 export const isFree = (seat, now) => !isClosed(seat) && !inTheWay(seat, now.getTime());
 
 /** @param {Seat} seat @param {number} from */
-const inTheWay = (seat, from) => (seat.taken ?? []).find((each) =>
-  time(each.start_time).getTime() < from + usefulMillis && time(each.end_time).getTime() > from);
+const inTheWay = (seat, from) =>
+  (seat.taken ?? []).find(
+    (each) => time(each.start_time).getTime() < from + usefulMillis && time(each.end_time).getTime() > from,
+  );
 
 /**
  * Returns the earliest time at which one of the seats is free.
@@ -31,13 +33,15 @@ const inTheWay = (seat, from) => (seat.taken ?? []).find((each) =>
  * @returns {Date | undefined} undefined if there is no open seat
  */
 export function nextFree(seats, now) {
-  const moments = seats.filter((seat) => !isClosed(seat)).map((seat) => {
-    let from = now.getTime();
-    for (let taken = inTheWay(seat, from); taken; taken = inTheWay(seat, from)) {
-      from = time(taken.end_time).getTime();
-    }
-    return from;
-  });
+  const moments = seats
+    .filter((seat) => !isClosed(seat))
+    .map((seat) => {
+      let from = now.getTime();
+      for (let taken = inTheWay(seat, from); taken; taken = inTheWay(seat, from)) {
+        from = time(taken.end_time).getTime();
+      }
+      return from;
+    });
   return moments.length ? new Date(Math.min(...moments)) : undefined;
 }
 

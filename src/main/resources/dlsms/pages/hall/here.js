@@ -142,18 +142,27 @@ function header() {
   return html`
     <header>
       <h1>${name || say('screen-title')}</h1>
-      ${place && state.areCountsFresh && !state.isLost ? html`<p class=${place.free ? 'free-now' : 'free-now none'}>${
-    place.open ? say('screen-free', { free: place.free ?? 0, all: place.seats ?? 0, count: place.seats ?? 0 })
-      : say('hall-closed')}</p>`
-    : nothing}
+      ${
+        place && state.areCountsFresh && !state.isLost
+          ? html`<p class=${place.free ? 'free-now' : 'free-now none'}>${
+              place.open
+                ? say('screen-free', { free: place.free ?? 0, all: place.seats ?? 0, count: place.seats ?? 0 })
+                : say('hall-closed')
+            }</p>`
+          : nothing
+      }
     </header>`;
 }
 
 function middle() {
   const left = state.changeAt - performance.now();
   if (!state.code || left < -graceMillis) {
-    return html`<main class="shown"><div role="status">${state.code || state.isLost ? html`
-      <h2>${say('screen-lost')}</h2><p>${say('screen-lost-hint')}</p>` : say('here.wait')}</div></main>`;
+    return html`<main class="shown"><div role="status">${
+      state.code || state.isLost
+        ? html`
+      <h2>${say('screen-lost')}</h2><p>${say('screen-lost-hint')}</p>`
+        : say('here.wait')
+    }</div></main>`;
   }
   const digits = state.code.digits ?? '';
   return html`

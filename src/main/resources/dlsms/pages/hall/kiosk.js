@@ -53,7 +53,13 @@ export class Kiosk {
   async begin() {
     sessionStorage.setItem(defaultLanguageKey, sessionStorage.getItem(defaultLanguageKey) ?? language);
     for (const each of ['pointerdown', 'keydown', 'input', 'wheel']) {
-      addEventListener(each, () => { this.touchedAt = Date.now(); }, true);
+      addEventListener(
+        each,
+        () => {
+          this.touchedAt = Date.now();
+        },
+        true,
+      );
     }
     setInterval(() => this.tick(), 1000);
     const told = new URLSearchParams(location.search);
@@ -182,7 +188,8 @@ export class Kiosk {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.target);
     const missing = [...form.querySelectorAll('input')].find((each) => !each.value.trim());
-    if (missing) { // a scanner's trailing Enter submits the form too early
+    if (missing) {
+      // a scanner's trailing Enter submits the form too early
       missing.focus();
       return;
     }

@@ -34,14 +34,22 @@ const turnGain = 1.3;
  */
 export function arrange(seats, shapes, screen, mayTurn, picture) {
   const sorted = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
-  const drawn = !sorted.length || sorted.some((seat) => !seat.position) ? undefined
-    : picture?.hash ? withPicture(sorted, shapes, picture) : asDrawn(sorted, shapes);
+  const drawn =
+    !sorted.length || sorted.some((seat) => !seat.position)
+      ? undefined
+      : picture?.hash
+        ? withPicture(sorted, shapes, picture)
+        : asDrawn(sorted, shapes);
   // The fractions of the screen that hall.css leaves for the plan.
   const above = { width: screen.width * 0.96, height: screen.height - 0.27 * Math.min(screen.width, screen.height) };
   const beside = { width: screen.width * 0.73, height: screen.height * 0.94 };
   const choices = (screen.width > screen.height ? [above, beside] : [above]).flatMap((room) =>
-    (drawn ? [drawn, ...mayTurn ? [turned(drawn)] : []] : [inRows(sorted, room)]).map((layout, at) => ({
-      ...layout, isBeside: room === beside, worth: scaleIn(room, layout) / (at ? turnGain : 1) })));
+    (drawn ? [drawn, ...(mayTurn ? [turned(drawn)] : [])] : [inRows(sorted, room)]).map((layout, at) => ({
+      ...layout,
+      isBeside: room === beside,
+      worth: scaleIn(room, layout) / (at ? turnGain : 1),
+    })),
+  );
   return choices.reduce((best, each) => (each.worth > best.worth ? each : best));
 }
 
@@ -55,19 +63,31 @@ const scaleIn = (room, plan) => Math.min(room.width / plan.width, room.height / 
  * @returns {Layout}
  */
 function inRows(seats, room) {
-  const sizeWith = (/** @type {number} */ columns) =>
-    ({ width: apart * columns, height: apart * Math.max(1, Math.ceil(seats.length / columns)) });
-  const columns = seats.map((_, at) => at + 1)
+  const sizeWith = (/** @type {number} */ columns) => ({
+    width: apart * columns,
+    height: apart * Math.max(1, Math.ceil(seats.length / columns)),
+  });
+  const columns = seats
+    .map((_, at) => at + 1)
     .reduce((best, each) => (scaleIn(room, sizeWith(each)) > scaleIn(room, sizeWith(best)) ? each : best), 1);
-  const places = seats.map((seat, at) =>
-    ({ seat, x: apart * (at % columns + 0.5), y: apart * (Math.floor(at / columns) + 0.5) }));
+  const places = seats.map((seat, at) => ({
+    seat,
+    x: apart * ((at % columns) + 0.5),
+    y: apart * (Math.floor(at / columns) + 0.5),
+  }));
   return { ...sizeWith(columns), places, shapes: [] };
 }
 
 /** @param {Schemas['Seat'][]} seats @param {Schemas['PlanShape'][]} given @returns {Layout} */
 function asDrawn(seats, given) {
-  const shapes = given.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) =>
-    ({ x, y, width, height, kind, text }));
+  const shapes = given.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) => ({
+    x,
+    y,
+    width,
+    height,
+    kind,
+    text,
+  }));
   const cell = seatSize(seats.map(place), shapes);
   const points = separate(seats.map(place), cell);
   return framed(seats, { cell, points, shapes }, [...shapes, ...points.map((each) => around(each, cell))]);
@@ -137,5 +157,11 @@ const turned = ({ width, height, places, shapes }) => ({
   height: width,
   places: places.map(({ seat, x, y }) => ({ seat, x: height - y, y: x })),
   shapes: shapes.map((each) => ({
-    ...each, x: height - each.y - each.height, y: each.x, width: each.height, height: each.width, isTurned: true })),
+    ...each,
+    x: height - each.y - each.height,
+    y: each.x,
+    width: each.height,
+    height: each.width,
+    isTurned: true,
+  })),
 });

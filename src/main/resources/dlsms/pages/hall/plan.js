@@ -25,11 +25,18 @@ const lineCharsMax = 6;
 
 /** @param {Layout} layout @param {Date} now @param {boolean} isOpen */
 export function planOf({ places, shapes, width, height }, now, isOpen) {
-  const { free, kind, all } = summary(places.map(({ seat }) => seat), now, isOpen);
+  const { free, kind, all } = summary(
+    places.map(({ seat }) => seat),
+    now,
+    isOpen,
+  );
   const figure = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   const counts = { free, all, count: all, context: contextOfAll(places.map(({ seat }) => seat)) };
   const letters = Math.max(30, Math.max(width, height) / 60);
-  const names = shortNames(places.map(({ seat }) => nameOf(seat)), 2 * lineCharsMax);
+  const names = shortNames(
+    places.map(({ seat }) => nameOf(seat)),
+    2 * lineCharsMax,
+  );
   return html`
     <main class="floor">
       <p class="area ${kind}"><strong>${figure}</strong>
@@ -49,9 +56,12 @@ const sheet = ({ x, y, width, height, isTurned }, picture) => svg`
     ${backdrop(picture, isTurned ? { width: height, height: width } : { width, height })}</g>`;
 
 /** @param {import('./layout.js').Shape} shape */
-const outline = ({ kind, x, y, width, height }) => (kind === 'LABEL' ? nothing : svg`
+const outline = ({ kind, x, y, width, height }) =>
+  kind === 'LABEL'
+    ? nothing
+    : svg`
   <rect class=${kind === 'TABLE' ? 'table' : 'walls'} x=${x} y=${y} rx=${kind === 'TABLE' ? 10 : 0}
-    width=${Math.max(width, 1)} height=${Math.max(height, 1)}></rect>`);
+    width=${Math.max(width, 1)} height=${Math.max(height, 1)}></rect>`;
 
 /**
  * Renders a shape's caption. A room's name goes at the top, because seats occupy the middle. In a rotated plan, the
@@ -92,6 +102,8 @@ function seatPicture(seat, name, x, y, free) {
       transform="translate(${x - apart / 2} ${y - apart / 2})">
     <rect x=${edge} y=${edge} width=${size} height=${size} rx="14"></rect>
     ${free ? nothing : svg`<line x1="30" x2="70" y1="79" y2="79"></line>`}
-    ${lines.map((line, at) => svg`<text x="50" y=${lines.length > 1 ? 29 + 28 * at : 50}
-      font-size=${Math.min(letterMax - 6 * (lines.length - 1), nameWidth / ems(line))}>${line}</text>`)}</g>`;
+    ${lines.map(
+      (line, at) => svg`<text x="50" y=${lines.length > 1 ? 29 + 28 * at : 50}
+      font-size=${Math.min(letterMax - 6 * (lines.length - 1), nameWidth / ems(line))}>${line}</text>`,
+    )}</g>`;
 }

@@ -148,8 +148,15 @@ export class Screen {
     const seats = [...(this.seats?.seats.values() ?? [])];
     const hours = /** @type {Hours} */ (this.hours);
     const area = this.areas.find((each) => each.id === this.wanted.get('area'));
-    const layout = area && arrange(seats.filter((each) => each.area === area.id), area.plan?.shapes ?? [],
-      { width: innerWidth, height: innerHeight }, !this.wanted.has('upright'), area.picture);
+    const layout =
+      area
+      && arrange(
+        seats.filter((each) => each.area === area.id),
+        area.plan?.shapes ?? [],
+        { width: innerWidth, height: innerHeight },
+        !this.wanted.has('upright'),
+        area.picture,
+      );
     // Freeze the seat counts while offline. Otherwise seats would appear to become free as reservations end.
     const isStale = this.isStale();
     const known = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
@@ -162,17 +169,22 @@ export class Screen {
         <p class="where"><a href=${this.address(this.branch)}>${this.branch?.name}</a></p>
         <time>${clock(now)}</time></header>
       ${this.wanted.get('branch') === this.branch?.id ? nothing : this.choice()}
-      ${layout
-        ? planOf(layout, known, Boolean(hours.closes(area.id ?? '', now)))
-        : areaCards(this.areas, seats, hours, { now, known }, (id) => this.address(this.branch, id))}
-      <footer>${brand()}<p role="status" class=${isStale ? 'lost' : nothing}>${isStale ? say('hall-lost', since)
-        : hours.closes('', now) ? say('hall-hint') : ''}</p><p>${this.opening(now)}</p></footer>`;
+      ${
+        layout
+          ? planOf(layout, known, Boolean(hours.closes(area.id ?? '', now)))
+          : areaCards(this.areas, seats, hours, { now, known }, (id) => this.address(this.branch, id))
+      }
+      <footer>${brand()}<p role="status" class=${isStale ? 'lost' : nothing}>${
+        isStale ? say('hall-lost', since) : hours.closes('', now) ? say('hall-hint') : ''
+      }</p><p>${this.opening(now)}</p></footer>`;
   }
 
   /** Renders links to all branches. They are hidden once a branch has been chosen. */
   choice() {
-    return html`<nav aria-label=${say('hall-choose')}>${this.branches.map((each) => html`
-      <a href=${this.address(each)} aria-current=${each === this.branch ? 'true' : nothing}>${each.name}</a>`)}</nav>`;
+    return html`<nav aria-label=${say('hall-choose')}>${this.branches.map(
+      (each) => html`
+      <a href=${this.address(each)} aria-current=${each === this.branch ? 'true' : nothing}>${each.name}</a>`,
+    )}</nav>`;
   }
 
   /** @param {Branch | undefined} branch @param {string} [area] */

@@ -29,7 +29,9 @@ export class ScreenSeats extends LiveSeats {
     let pause = pauseMillis;
     while (!stop.aborted) {
       try {
-        await this.watch(stop, () => { pause = pauseMillis; });
+        await this.watch(stop, () => {
+          pause = pauseMillis;
+        });
       } catch {
         pause = Math.min(2 * pause, pauseMillisMax);
       }
@@ -51,7 +53,9 @@ export class ScreenSeats extends LiveSeats {
       // Each stream starts with a full seat list and lasts at most half an hour, so time-dependent state is refreshed
       // regularly.
       const response = await fetch(`/v1/branches/${encodeURIComponent(this.branch)}/live`, {
-        headers: { Authorization: `Bearer ${await token()}` }, credentials: 'omit', signal: over.signal,
+        headers: { Authorization: `Bearer ${await token()}` },
+        credentials: 'omit',
+        signal: over.signal,
       });
       if (!response.ok || !response.body) {
         forget();

@@ -9,7 +9,11 @@ async function tag() {
 }
 
 /** Whether a node is reachable. If not, reloading would leave the screen on an error page. */
-export const isServed = () => fetch(location.pathname, { method: 'HEAD' }).then((answer) => answer.ok, () => false);
+export const isServed = () =>
+  fetch(location.pathname, { method: 'HEAD' }).then(
+    (answer) => answer.ok,
+    () => false,
+  );
 
 /**
  * Reloads the page if its files have changed. Call this after a reconnect, because upgrading a node always drops its

@@ -89,17 +89,19 @@ export class Visit {
     const statuses = 'statuses=CONFIRMED&statuses=CHECKED_IN';
     const answer = await this.ask(`/v1/users/me/reservations?upcoming_only=true&${statuses}`);
     const next = /** @type {Reservation[]} */ (answer.reservations).slice(0, 2);
-    const mine = await Promise.all(next.map(async (reservation) => {
-      const seat = `/v1/seats/${reservation.seat_id}`;
-      const [{ label }, actions] = await Promise.all([this.ask(seat), this.ask(`${seat}/actions`)]);
-      return { reservation, label: label || String(reservation.seat_id), actions };
-    }));
+    const mine = await Promise.all(
+      next.map(async (reservation) => {
+        const seat = `/v1/seats/${reservation.seat_id}`;
+        const [{ label }, actions] = await Promise.all([this.ask(seat), this.ask(`${seat}/actions`)]);
+        return { reservation, label: label || String(reservation.seat_id), actions };
+      }),
+    );
     const { seats } = sitsNow(mine) ? { seats: [] } : await this.ask(`${place}/seats?available_only=true`);
     this.names = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
     this.open = periods(hours.days);
     this.free = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) => byName(nameOf(one), nameOf(other)));
     const first = this.free.find((seat) => !isRoom(seat)) ?? this.free[0];
-    this.area = this.free.some((seat) => seat.area === this.area) ? this.area : first?.area ?? '';
+    this.area = this.free.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
     this.mine = mine;
     this.done = done;
     return this;
@@ -110,7 +112,12 @@ export class Visit {
     const { asked } = this;
     if (asked) {
       const send = (/** @type {string} */ digits) => isBusy || attempt(() => this.proven(asked, digits));
-      return digitsForm(send, () => attempt(async () => { this.asked = undefined; return this; }));
+      return digitsForm(send, () =>
+        attempt(async () => {
+          this.asked = undefined;
+          return this;
+        }),
+      );
     }
     return html`
       ${this.done ? html`<p class="done-now" role="status">✓ ${this.done}</p>` : nothing}
@@ -122,7 +129,8 @@ export class Visit {
   card({ reservation, label, actions }, isBusy, attempt) {
     const isThere = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
     const offered = (actions.actions ?? []).flatMap((each) =>
-      ((each.kind === 'CHECK_IN' && !isThere) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : []));
+      (each.kind === 'CHECK_IN' && !isThere) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : [],
+    );
     const areAboutThis = actions.reservation_id === reservation.id;
     const possible = offered.filter((each) => areAboutThis && (each.allowed || each.reason === 'CODE_NEEDED'));
     const refused = offered.find((each) => areAboutThis && !possible.length && each.kind === 'CHECK_IN');
@@ -132,10 +140,12 @@ export class Visit {
       <section class="card">
         <h2>${say('kiosk-seat', { label, context: contextOf(reservation.group_room) })}</h2>
         <p>${say('kiosk-times', times)}</p>
-        ${possible.map(({ kind }) => html`
+        ${possible.map(
+          ({ kind }) => html`
           <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}
             @click=${() => attempt(() => this.proven((code) => this.act(reservation, kind, label, code)))}>
-            ${say(`kiosk-${kind}`)}</button>`)}
+            ${say(`kiosk-${kind}`)}</button>`,
+        )}
         ${refused ? html`<p class="small">${sentence({ ...refused, detail: refused.text })}</p>` : nothing}
       </section>`;
   }
@@ -158,18 +168,34 @@ export class Visit {
     return html`
       <section aria-labelledby="free">
         <h2 id="free">${say('kiosk-sit-down')}</h2>
-        <p class="chips">${areas.map((area) => html`
+        <p class="chips">${areas.map(
+          (area) => html`
           <button class="chip" aria-pressed=${area === this.area}
-            @click=${() => attempt(async () => { this.area = area; return this; })}>
-            ${this.names.get(area)}</button>`)}</p>
-        <p class="chips">${lengths.map((hours) => html`
+            @click=${() =>
+              attempt(async () => {
+                this.area = area;
+                return this;
+              })}>
+            ${this.names.get(area)}</button>`,
+        )}</p>
+        <p class="chips">${lengths.map(
+          (hours) => html`
           <button class="chip" aria-pressed=${hours === this.hours}
-            @click=${() => attempt(async () => { this.hours = hours; return this; })}>
-            ${say('kiosk-hours', { hours })}</button>`)}</p>
-        <ul class="free-seats">${this.free.filter((seat) => seat.area === this.area).map((seat) => html`
+            @click=${() =>
+              attempt(async () => {
+                this.hours = hours;
+                return this;
+              })}>
+            ${say('kiosk-hours', { hours })}</button>`,
+        )}</p>
+        <ul class="free-seats">${this.free
+          .filter((seat) => seat.area === this.area)
+          .map(
+            (seat) => html`
           <li class=${widthOf(nameOf(seat)) > 8 ? 'long' : ''}><button data-seat=${seat.id} ?disabled=${isBusy}
             @click=${() => attempt(() => this.proven((code) => this.sitDown(seat, code)))}>
-            ${seat.label || seat.id}</button></li>`)}</ul>
+            ${seat.label || seat.id}</button></li>`,
+          )}</ul>
       </section>`;
   }
 

@@ -36,7 +36,9 @@ export async function loadAttention() {
   const number = ++numbers.asked;
   /** @type {[{reservations: import('./desk.js').Reservation[]}, Schemas['BookingRules'][]]} */
   const [{ reservations }, all] = await Promise.all([
-    may('manage') ? ask(`${path(branch)}/approvals`) : { reservations: [] }, allRules()]);
+    may('manage') ? ask(`${path(branch)}/approvals`) : { reservations: [] },
+    allRules(),
+  ]);
   const rules = all.filter((each) => !each.branch || each.branch === branch);
   /** @type {Schemas['AreaPresence'][]} */
   const areas = rules.some((each) => each.presence === 'code') ? (await ask(`${path(branch)}/presence`)).areas : [];
@@ -56,7 +58,11 @@ export const overdueMax = 20;
 
 /** The loan items that need attention. They are loaded separately, because older nodes don't support loans. */
 const lending = {
-  branch: '', asked: 0, answered: 0, awaited: /** @type {Schemas['Allocation'][]} */ ([]), overdue: 0,
+  branch: '',
+  asked: 0,
+  answered: 0,
+  awaited: /** @type {Schemas['Allocation'][]} */ ([]),
+  overdue: 0,
 };
 
 export async function loadLending() {
@@ -67,7 +73,8 @@ export async function loadLending() {
   const number = ++lending.asked;
   /** @type {[{allocations: Schemas['Allocation'][]}, {loans: Schemas['Loan'][]}]} */
   const [{ allocations }, { loans }] = await Promise.all([
-    ask('/v1/allocations'), ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
+    ask('/v1/allocations'),
+    ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
   ]).catch((error) => (error.needsUpgrade ? [{ allocations: [] }, { loans: [] }] : Promise.reject(error)));
   if (number > lending.answered) {
     lending.answered = number;

@@ -26,26 +26,39 @@ export const affectedCount = (previews) =>
  * @param {'staff.will-move' | 'staff.seat-named'} text
  */
 const named = (text, seat = '') =>
-  sayOfSeat(text, [...desk.live?.seats.values() ?? []].find((each) => seatName(each) === seat)?.id, { seat });
+  sayOfSeat(text, [...(desk.live?.seats.values() ?? [])].find((each) => seatName(each) === seat)?.id, { seat });
 
 /** @param {Schemas['AffectedReservation']} each */
 function effect(each) {
   switch (each.effect) {
-    case 'SHORTENED': return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
-    case 'MOVED': return named('staff.will-move', each.new_seat);
-    default: return say('staff.will-lose');
+    case 'SHORTENED':
+      return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
+    case 'MOVED':
+      return named('staff.will-move', each.new_seat);
+    default:
+      return say('staff.will-lose');
   }
 }
 
 /** @param {Preview[]} previews */
 export const effects = (previews) => html`
-  <p role="status">${counts.filter((name) => sum(previews, name))
-    .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) })).join(' · ')}</p>
-  ${affectedCount(previews) ? html`
-    <ul class="hit" tabindex="0">${previews.flatMap((preview) => preview.reservations ?? []).map((each) => html`
+  <p role="status">${counts
+    .filter((name) => sum(previews, name))
+    .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) }))
+    .join(' · ')}</p>
+  ${
+    affectedCount(previews)
+      ? html`
+    <ul class="hit" tabindex="0">${previews
+      .flatMap((preview) => preview.reservations ?? [])
+      .map(
+        (each) => html`
       <li>${each.user_name} <small>${named('staff.seat-named', each.seat)},
         ${datedPeriod(each.start_time, each.end_time)}</small>
-        <span class="turns">→</span> ${effect(each)}</li>`)}</ul>` : nothing}`;
+        <span class="turns">→</span> ${effect(each)}</li>`,
+      )}</ul>`
+      : nothing
+  }`;
 
 /**
  * Returns a function that changes opening hours, and a view of the change's effects. A change that affects people is
@@ -59,7 +72,7 @@ export function previewedHours(path, previewPath) {
   const otherCounts = () => others.map((name) => sum(previews, name));
   return {
     view: () =>
-      (desk.refusal === 'CLOSING_HITS_RESERVATIONS' || otherCounts().some(Boolean) ? effects(previews) : nothing),
+      desk.refusal === 'CLOSING_HITS_RESERVATIONS' || otherCounts().some(Boolean) ? effects(previews) : nothing,
     send: async (/** @type {object} */ body) => {
       const shown = otherCounts().join();
       previews = [await ask(previewPath, { verb: 'POST', body })];

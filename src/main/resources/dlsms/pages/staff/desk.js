@@ -175,10 +175,16 @@ export async function attempt(work, said = '') {
   }
   desk.isBusy = true;
   let finish = () => {};
-  current = { done: new Promise((resolve) => { finish = () => resolve(undefined); }), pressed };
+  current = {
+    done: new Promise((resolve) => {
+      finish = () => resolve(undefined);
+    }),
+    pressed,
+  };
   desk.problem = '';
   desk.refusal = '';
-  if (desk.said) { // the previous confirmation must not seem to confirm this action
+  if (desk.said) {
+    // the previous confirmation must not seem to confirm this action
     desk.said = '';
     show();
   }
@@ -235,8 +241,8 @@ export function open(view) {
   desk.dialog = view;
   show();
   // Focus the first field instead of the close button.
-  const first = document.querySelector('dialog [autofocus]')
-    ?? document.querySelector('dialog :is(input, select, footer button)');
+  const first =
+    document.querySelector('dialog [autofocus]') ?? document.querySelector('dialog :is(input, select, footer button)');
   /** @type {HTMLElement | null} */ (first)?.focus();
 }
 
@@ -246,7 +252,10 @@ export function close() {
   desk.dialog = undefined;
   desk.problem = '';
   desk.isReturning = true;
-  setTimeout(() => { desk.isReturning = false; show(); }, returnMillis);
+  setTimeout(() => {
+    desk.isReturning = false;
+    show();
+  }, returnMillis);
   show();
   if (document.activeElement === document.body) {
     // If the previously focused element is gone, move the focus to the start of the page's content.
@@ -268,8 +277,12 @@ export function may(permission) {
     return Boolean(permissions?.includes(permission));
   }
   // During an upgrade, older nodes send no permissions.
-  return role === 'STAFF' || (role === 'OPERATOR' ? permission === 'operate'
-    : Boolean(branches?.length) && ['desk', 'reports', 'manage'].includes(permission));
+  return (
+    role === 'STAFF'
+    || (role === 'OPERATOR'
+      ? permission === 'operate'
+      : Boolean(branches?.length) && ['desk', 'reports', 'manage'].includes(permission))
+  );
 }
 
 /** Whether the signed-in user works in the library. Operators manage only the cluster. */
@@ -317,8 +330,8 @@ export const allHours = async () => (await ask('/v1/openingHours')).opening_hour
  * Returns the time zone that is set for a branch or for all branches, if any.
  * @param {Schemas['OpeningHours'][]} hours
  */
-export const zoneOf = (hours, branch = '') => [branch, '']
-  .map((id) => hours.find((each) => (each.branch ?? '') === id && !each.area)?.time_zone).find(Boolean);
+export const zoneOf = (hours, branch = '') =>
+  [branch, ''].map((id) => hours.find((each) => (each.branch ?? '') === id && !each.area)?.time_zone).find(Boolean);
 
 /** @param {string} branch the branch id, or empty if no branch exists yet */
 export async function choose(branch) {
@@ -373,7 +386,8 @@ export function seatCount(those) {
   const rooms = those.filter(isRoom).length;
   const desks = those.length - rooms;
   return [(desks || !rooms) && count('staff.seat-count', desks), rooms && count('staff.room-count', rooms)]
-    .filter(Boolean).join(' · ');
+    .filter(Boolean)
+    .join(' · ');
 }
 
 /** @param {string | undefined} id */
@@ -386,6 +400,7 @@ export const branchName = () => desk.branches.find((each) => each.id === desk.br
  * @param {string} [area]
  * @returns {Seat[]}
  */
-export const seats = (area) => [...(desk.live?.seats.values() ?? [])]
-  .filter((seat) => area === undefined || seat.area === area)
-  .sort((one, other) => byName(seatName(one), seatName(other)));
+export const seats = (area) =>
+  [...(desk.live?.seats.values() ?? [])]
+    .filter((seat) => area === undefined || seat.area === area)
+    .sort((one, other) => byName(seatName(one), seatName(other)));

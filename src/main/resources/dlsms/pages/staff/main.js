@@ -12,7 +12,18 @@ import { refreshAttention } from './attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
 import {
-  attempt, branchName, choose, close, desk, drawWith, enter, isStaff, looked, may, show, signedOut,
+  attempt,
+  branchName,
+  choose,
+  close,
+  desk,
+  drawWith,
+  enter,
+  isStaff,
+  looked,
+  may,
+  show,
+  signedOut,
 } from './desk.js';
 import { openDialog } from './dialog.js';
 import { firstSteps, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
@@ -48,39 +59,107 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
 /** @type {Record<string, Entry>} */
 const pages = {
   start: { title: 'steps.title', page: () => firstSteps, needs: ['administer'] },
-  today: { title: 'staff.today', page: () => today, needs: ['desk'], isOfLibrary: true, group: 'desk',
-    count: needCount },
+  today: {
+    title: 'staff.today',
+    page: () => today,
+    needs: ['desk'],
+    isOfLibrary: true,
+    group: 'desk',
+    count: needCount,
+  },
   seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'] },
-  hours: { title: 'staff.hours', page: async () => (await import('./settings/hours.js')).hours, needs: ['manage'],
-    isOfLibrary: true },
-  rules: { title: 'staff.rules', page: async () => (await import('./settings/rules.js')).rules, needs: ['manage'],
-    isOfLibrary: true },
-  screens: { title: 'screens.title', page: async () => (await import('./presence/screens.js')).screens,
-    needs: ['manage'], isOfLibrary: true },
-  waiting: { title: 'staff.waiting', page: async () => (await import('./reservations/waiting.js')).waiting,
-    needs: ['desk'], isOfLibrary: true, group: 'desk', count: () => desk.waiting },
-  loans: { title: 'lending.title', page: async () => (await import('./loans/lending.js')).lending, needs: ['desk'],
-    isOfLibrary: true, group: 'desk' },
-  people: { title: 'staff.people', page: async () => (await import('./account/people.js')).people, needs: ['manage'],
-    group: 'desk' },
-  accounts: { title: 'ends.title', page: async () => (await import('./account/account-ends.js')).accountEnds,
-    needs: ['administer'], isUnlisted: true, group: 'desk' },
-  reports: { title: 'staff.reports', page: async () => (await import('./reports/reports.js')).reports,
-    needs: ['reports'], isOfLibrary: true, group: 'insights' },
-  library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library,
-    needs: ['administer'], menuTitle: 'staff.library-and-texts' },
-  terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'],
-    tabOf: 'library' },
-  texts: { title: 'texts.title', page: async () => (await import('./settings/texts.js')).textsPage,
-    needs: ['administer'], tabOf: 'library' },
-  import: { title: 'transfer.title', page: async () => (await import('./imports/transfer.js')).transfer,
-    needs: ['administer'] },
-  messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
-    needs: ['operate'] },
-  log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'],
-    group: 'insights' },
-  cluster: { title: 'staff.cluster', page: async () => (await import('./cluster/cluster.js')).cluster,
-    needs: ['operate'] },
+  hours: {
+    title: 'staff.hours',
+    page: async () => (await import('./settings/hours.js')).hours,
+    needs: ['manage'],
+    isOfLibrary: true,
+  },
+  rules: {
+    title: 'staff.rules',
+    page: async () => (await import('./settings/rules.js')).rules,
+    needs: ['manage'],
+    isOfLibrary: true,
+  },
+  screens: {
+    title: 'screens.title',
+    page: async () => (await import('./presence/screens.js')).screens,
+    needs: ['manage'],
+    isOfLibrary: true,
+  },
+  waiting: {
+    title: 'staff.waiting',
+    page: async () => (await import('./reservations/waiting.js')).waiting,
+    needs: ['desk'],
+    isOfLibrary: true,
+    group: 'desk',
+    count: () => desk.waiting,
+  },
+  loans: {
+    title: 'lending.title',
+    page: async () => (await import('./loans/lending.js')).lending,
+    needs: ['desk'],
+    isOfLibrary: true,
+    group: 'desk',
+  },
+  people: {
+    title: 'staff.people',
+    page: async () => (await import('./account/people.js')).people,
+    needs: ['manage'],
+    group: 'desk',
+  },
+  accounts: {
+    title: 'ends.title',
+    page: async () => (await import('./account/account-ends.js')).accountEnds,
+    needs: ['administer'],
+    isUnlisted: true,
+    group: 'desk',
+  },
+  reports: {
+    title: 'staff.reports',
+    page: async () => (await import('./reports/reports.js')).reports,
+    needs: ['reports'],
+    isOfLibrary: true,
+    group: 'insights',
+  },
+  library: {
+    title: 'staff.library',
+    page: async () => (await import('./settings/library.js')).library,
+    needs: ['administer'],
+    menuTitle: 'staff.library-and-texts',
+  },
+  terms: {
+    title: 'staff.terms',
+    page: async () => (await import('./settings/terms.js')).terms,
+    needs: ['administer'],
+    tabOf: 'library',
+  },
+  texts: {
+    title: 'texts.title',
+    page: async () => (await import('./settings/texts.js')).textsPage,
+    needs: ['administer'],
+    tabOf: 'library',
+  },
+  import: {
+    title: 'transfer.title',
+    page: async () => (await import('./imports/transfer.js')).transfer,
+    needs: ['administer'],
+  },
+  messages: {
+    title: 'staff.messages',
+    page: async () => (await import('./messages/messages.js')).messages,
+    needs: ['operate'],
+  },
+  log: {
+    title: 'staff.log',
+    page: async () => (await import('./audit/log.js')).log,
+    needs: ['administer', 'operate'],
+    group: 'insights',
+  },
+  cluster: {
+    title: 'staff.cluster',
+    page: async () => (await import('./cluster/cluster.js')).cluster,
+    needs: ['operate'],
+  },
 };
 
 /** @param {Entry} page */
@@ -90,7 +169,7 @@ const isOpen = (page) => page.needs.some(may);
 function chosen() {
   const name = location.hash.slice(1).split('/')[0];
   const isThere = name in pages && (isOpen(pages[name]) || !desk.user);
-  return isThere ? name : ['today', 'reports', 'cluster'].find((each) => isOpen(pages[each])) ?? 'today';
+  return isThere ? name : (['today', 'reports', 'cluster'].find((each) => isOpen(pages[each])) ?? 'today');
 }
 
 /** The name of the visible page. A newly selected page may still be loading. */
@@ -120,8 +199,10 @@ async function turn() {
 }
 
 drawWith(() => {
-  render(mayEnter() ? work() : desk.user ? forStaffOnly() : desk.isKnown ? signIn(begin)
-    : desk.isSlow ? waits() : nothing, root);
+  render(
+    mayEnter() ? work() : desk.user ? forStaffOnly() : desk.isKnown ? signIn(begin) : desk.isSlow ? waits() : nothing,
+    root,
+  );
   openDialog(root.querySelector('dialog'));
   desk.page?.drawn?.();
   refreshStepsAfterAction();
@@ -130,12 +211,13 @@ drawWith(() => {
 const waits = () => html`
   <main class="sign-in"><h1>${say('staff.desk')}</h1><p role="status">${say('slow')}</p></main>`;
 
-const signOut = () => attempt(async () => {
-  await looked();
-  await ask('/v1/sessions/current', { verb: 'DELETE' });
-  signedOut();
-  leaveUniversity();
-});
+const signOut = () =>
+  attempt(async () => {
+    await looked();
+    await ask('/v1/sessions/current', { verb: 'DELETE' });
+    signedOut();
+    leaveUniversity();
+  });
 
 /** @param {import('./desk.js').User} user */
 async function begin(user) {
@@ -157,11 +239,12 @@ const welcome = () => html`
   ${isOpen(pages.start) ? stepList() : nothing}`;
 
 /** @param {Event} event */
-const chooseBranch = (event) => attempt(async () => {
-  await choose(value(event));
-  refreshSteps();
-  await refreshAttention();
-});
+const chooseBranch = (event) =>
+  attempt(async () => {
+    await choose(value(event));
+    refreshSteps();
+    await refreshAttention();
+  });
 
 /** Whether the menu is expanded. This matters only on narrow screens, because wide ones always show it. */
 let isMenuOpen = false;
@@ -187,20 +270,36 @@ const entryOf = (name) => pages[name].tabOf ?? name;
 function entryTabs() {
   const { menuTitle } = pages[entryOf(shown)];
   const names = Object.keys(pages).filter((name) => entryOf(name) === entryOf(shown));
-  return menuTitle ? html`
+  return menuTitle
+    ? html`
     <div class="title"><h1>${say(menuTitle)}</h1></div>
-    ${tabs(say(menuTitle), names.map((name) => [`#${name}`, pages[name].title]), `#${shown}`)}` : nothing;
+    ${tabs(
+      say(menuTitle),
+      names.map((name) => [`#${name}`, pages[name].title]),
+      `#${shown}`,
+    )}`
+    : nothing;
 }
 
 /** @param {typeof groups[number]} group */
 function menuGroup(group) {
-  const entries = Object.entries(pages).filter(([name, page]) => (page.group ?? 'setup') === group
-    && name !== 'start' && !page.tabOf && isOpen(page) && (name === shown || !page.isUnlisted));
-  return entries.length ? html`
+  const entries = Object.entries(pages).filter(
+    ([name, page]) =>
+      (page.group ?? 'setup') === group
+      && name !== 'start'
+      && !page.tabOf
+      && isOpen(page)
+      && (name === shown || !page.isUnlisted),
+  );
+  return entries.length
+    ? html`
     <div role="group" aria-labelledby="menu-${group}"><p id="menu-${group}">${say(`staff.menu-${group}`)}</p>
-      ${entries.map(([name, page]) => html`
+      ${entries.map(
+        ([name, page]) => html`
         <a href="#${name}" aria-current=${name === entryOf(shown) ? 'page' : nothing}>
-          ${say(page.menuTitle ?? page.title)} <small>${page.count?.() || nothing}</small></a>`)}</div>` : nothing;
+          ${say(page.menuTitle ?? page.title)} <small>${page.count?.() || nothing}</small></a>`,
+      )}</div>`
+    : nothing;
 }
 
 const work = () => html`
@@ -209,12 +308,18 @@ const work = () => html`
     document.getElementById('content')?.focus();
   }}>${say('staff.skip')}</a>
   <aside class="menu ${isMenuOpen ? '' : 'collapsed'}" @click=${collapseMenu} @keydown=${collapseMenu}>
-    ${desk.branches.length > 1 ? html`
+    ${
+      desk.branches.length > 1
+        ? html`
       <div class="place several"><span aria-hidden="true">${branchName()}</span>
       <select class="branch" aria-label=${say('staff.branch')} @change=${chooseBranch}>
-        ${desk.branches.map((each) => html`
-          <option value=${each.id} .selected=${each.id === desk.branch}>${each.name || each.id}</option>`)}
-      </select></div>` : html`<p class="place">${branchName() || say('staff.desk')}</p>`}
+        ${desk.branches.map(
+          (each) => html`
+          <option value=${each.id} .selected=${each.id === desk.branch}>${each.name || each.id}</option>`,
+        )}
+      </select></div>`
+        : html`<p class="place">${branchName() || say('staff.desk')}</p>`
+    }
     <button id="menu-button" aria-expanded=${isMenuOpen} @click=${toggleMenu}>${say('staff.menu')}</button>
     <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
@@ -222,15 +327,24 @@ const work = () => html`
       <a class="to-students" href="/">${say('staff.student-view')}</a>
       <select aria-label=${say('staff.language')} lang=${language}
           @change=${(/** @type {Event} */ event) => speak(value(event))}>
-        ${Object.entries(languages).map(([id, name]) => html`
-          <option value=${id} lang=${id} ?selected=${id === language}>${name}</option>`)}</select>
+        ${Object.entries(languages).map(
+          ([id, name]) => html`
+          <option value=${id} lang=${id} ?selected=${id === language}>${name}</option>`,
+        )}</select>
       <button class="quiet" @click=${signOut}>${say('staff.sign-out')}</button>
     </footer>
   </aside>
   <main id="content" tabindex="-1" class=${shown === 'today' && desk.branch ? 'at-today' : nothing}>
-    ${desk.dialog ? nothing : desk.live?.isOld() ? html`<p class="alert" role="status">
+    ${
+      desk.dialog
+        ? nothing
+        : desk.live?.isOld()
+          ? html`<p class="alert" role="status">
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>`
-    : hasFailedWith(desk.problem) ? nothing : problem()}
+          : hasFailedWith(desk.problem)
+            ? nothing
+            : problem()
+    }
     ${capacityNotice()}
     ${shown === 'cluster' ? nothing : healthNotice()}
     ${['start', 'today', 'seats', 'hours'].includes(shown) ? zoneNotice() : nothing}
@@ -238,16 +352,23 @@ const work = () => html`
     ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
   <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>
-  ${desk.dialog ? html`
+  ${
+    desk.dialog
+      ? html`
     <dialog aria-labelledby="dialog-title" @cancel=${(/** @type {Event} */ event) => {
       event.preventDefault();
       close();
-    }}>${desk.dialog()}<p class="said" role="status">${desk.said}</p></dialog>` : nothing}`;
+    }}>${desk.dialog()}<p class="said" role="status">${desk.said}</p></dialog>`
+      : nothing
+  }`;
 
 async function start() {
   const refused = comeBack();
   loadLibrary(show);
-  const slow = setTimeout(() => { desk.isSlow = true; show(); }, patienceMillis);
+  const slow = setTimeout(() => {
+    desk.isSlow = true;
+    show();
+  }, patienceMillis);
   while (mayHaveSession()) {
     try {
       await enter((await ask('/v1/sessions/current')).user);

@@ -20,8 +20,10 @@ export const value = (event) => /** @type {HTMLInputElement} */ (event.target).v
  * @param {HTMLFormElement} filled
  * @returns {Record<string, string>}
  */
-export const valuesOf = (filled) => Object.fromEntries([...new FormData(filled)]
-  .map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']));
+export const valuesOf = (filled) =>
+  Object.fromEntries(
+    [...new FormData(filled)].map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']),
+  );
 
 /**
  * Returns the values of a submitted form, and prevents the browser's default submission.
@@ -39,8 +41,10 @@ export function fields(event) {
  * @param {string} shown the address of the visible part
  */
 export const tabs = (label, all, shown) => html`
-  <nav class="tabs no-print" aria-label=${label}>${all.map(([address, title]) => html`
-    <a href=${address} aria-current=${address === shown ? 'true' : nothing}>${say(title)}</a>`)}</nav>`;
+  <nav class="tabs no-print" aria-label=${label}>${all.map(
+    ([address, title]) => html`
+    <a href=${address} aria-current=${address === shown ? 'true' : nothing}>${say(title)}</a>`,
+  )}</nav>`;
 
 export const problem = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
 
@@ -90,7 +94,7 @@ export const findPeople = async (text) =>
 
 /** Returns a hint if `findPeople` may have left out matches. @param {unknown[]} people */
 export const moreHint = (people) =>
-  (people.length < foundMax ? '' : say('today.found-first', { number: foundMax, count: foundMax }));
+  people.length < foundMax ? '' : say('today.found-first', { number: foundMax, count: foundMax });
 
 /** @param {string} label @param {string} name @param {boolean} [isOn] @param {(event: Event) => void} [changed] */
 export const box = (label, name, isOn, changed) => html`
@@ -106,9 +110,11 @@ export const box = (label, name, isOn, changed) => html`
  */
 export const select = (label, name, choices, chosen, changed) => html`
   <label class="field">${label}
-    <select name=${name} @change=${changed ?? nothing}>${choices.map((each) => html`
+    <select name=${name} @change=${changed ?? nothing}>${choices.map(
+      (each) => html`
       <option value=${each.id} lang=${each.lang ?? nothing} ?selected=${String(each.id) === String(chosen)}
-        >${each.text}</option>`)}
+        >${each.text}</option>`,
+    )}
     </select></label>`;
 
 export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', text: each.name || each.id || '' }));
@@ -126,7 +132,8 @@ export function obstacle(seat, from, until) {
     return say('today.key-closed');
   }
   return [...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until))
-    ? say('staff.taken-then') : '';
+    ? say('staff.taken-then')
+    : '';
 }
 
 /**
@@ -134,18 +141,23 @@ export function obstacle(seat, from, until) {
  * @param {import('./desk.js').Seat} seat @param {Date} until
  */
 export const uncertainty = ({ more_taken_from: from }, until) =>
-  (from && time(from) < until ? say('staff.maybe-taken') : '');
+  from && time(from) < until ? say('staff.maybe-taken') : '';
 
 /**
  * @param {(seat: import('./desk.js').Seat) => boolean} [fits]
  * @param {(seat: import('./desk.js').Seat) => string} [note]
  */
-export const seatChoices = (fits = () => true, note = () => '') => seats().filter(fits).map((seat) => (
-  { id: seat.id ?? 0, text: [seatName(seat), areaName(seat.area), note(seat)].filter(Boolean).join(' · ') }));
+export const seatChoices = (fits = () => true, note = () => '') =>
+  seats()
+    .filter(fits)
+    .map((seat) => ({
+      id: seat.id ?? 0,
+      text: [seatName(seat), areaName(seat.area), note(seat)].filter(Boolean).join(' · '),
+    }));
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
-export const cancelBox = () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS'
-  ? box(say('staff.cancel-those'), 'cancel_reservations') : nothing);
+export const cancelBox = () =>
+  desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? box(say('staff.cancel-those'), 'cancel_reservations') : nothing;
 
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
 export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
@@ -159,8 +171,10 @@ const separator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
  * @param {string[][]} rows
  */
 export function save(name, rows) {
-  saveFile(name, name.endsWith('.xlsx') ? xlsx(rows)
-    : new Blob([`\uFEFF${csv(rows, separator)}`], { type: 'text/csv' }));
+  saveFile(
+    name,
+    name.endsWith('.xlsx') ? xlsx(rows) : new Blob([`\uFEFF${csv(rows, separator)}`], { type: 'text/csv' }),
+  );
 }
 
 /**
@@ -168,9 +182,10 @@ export function save(name, rows) {
  * @param {Blob} file
  * @returns {Promise<string>}
  */
-export const inBase64 = (file) => new Promise((resolve, reject) => {
-  const reader = new FileReader();
-  reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ''));
-  reader.onerror = () => reject(reader.error);
-  reader.readAsDataURL(file);
-});
+export const inBase64 = (file) =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ''));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(file);
+  });

@@ -15,8 +15,10 @@ export { loading };
 let latest;
 
 /** Returns the latest read, if it belongs to what is shown. */
-const current = () => (latest && latest.page === desk.page && latest.branch === desk.branch
-  && latest.user === desk.user?.id ? latest.read : undefined);
+const current = () =>
+  latest && latest.page === desk.page && latest.branch === desk.branch && latest.user === desk.user?.id
+    ? latest.read
+    : undefined;
 
 /** @param {() => Promise<void>} request */
 function run(request) {

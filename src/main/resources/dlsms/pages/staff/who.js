@@ -41,27 +41,38 @@ function typed(event) {
   choosePerson(undefined); // a match for the previous text must not be taken for this one
   if (text.length > 1) {
     /** @type {Read<void>} */
-    const search = new Read(async () => {
-      const people = await findPeople(text);
-      if (search === state.search) {
-        state.people = people;
-      }
-    }, { run: glance, isShown: () => search === state.search && Boolean(desk.dialog), escalate: refused });
+    const search = new Read(
+      async () => {
+        const people = await findPeople(text);
+        if (search === state.search) {
+          state.people = people;
+        }
+      },
+      { run: glance, isShown: () => search === state.search && Boolean(desk.dialog), escalate: refused },
+    );
     state.search = search;
-    state.next = setTimeout(() => { search.start(); show(); }, debounceMillis);
+    state.next = setTimeout(() => {
+      search.start();
+      show();
+    }, debounceMillis);
   }
 }
 
 const matches = () => html`
-  <ul class="people">${state.people.map((each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
-    ${each.name} <small>${each.student_id}</small></button></li>`)}</ul>
+  <ul class="people">${state.people.map(
+    (each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
+    ${each.name} <small>${each.student_id}</small></button></li>`,
+  )}</ul>
   <small>${moreHint(state.people)}</small>`;
 
-export const who = () => (state.user ? html`
+export const who = () =>
+  state.user
+    ? html`
   <p class="chosen row"><b class="grow">${state.user.name} <small>${state.user.student_id}</small></b>
-    <button type="button" class="quiet" @click=${() => choosePerson(undefined)}>${
-      say('staff.somebody-else')}</button></p>`
-  : html`<div>
+    <button type="button" class="quiet" @click=${() => choosePerson(undefined)}>${say(
+      'staff.somebody-else',
+    )}</button></p>`
+    : html`<div>
     <label class="field">${say('staff.for-whom')}
       <input name="who" type="search" autocomplete="off" autofocus
         placeholder=${say(may('manage') ? 'staff.who-hint' : 'staff.who-hint-desk')} @input=${typed}
@@ -72,4 +83,4 @@ export const who = () => (state.user ? html`
           }
         }}></label>
     ${state.search ? loaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}
-  </div>`);
+  </div>`;

@@ -31,27 +31,28 @@ const postPersistently = (path, body, intent) => ask(path, { verb: 'POST', body,
  * @param {() => Promise<string>} work returns the confirmation message
  * @param {boolean} showsResult whether `work` shows the result itself, so that a success needs no reload
  */
-export const act = (work, showsResult = false) => attempt(async () => {
-  const { undo } = page;
-  let isOver = true;
-  let hasFailed = false;
-  try {
-    page.said = await work();
-    page.chosen = undefined;
-  } catch (error) {
-    isOver = !(error instanceof Problem && error.isPassing);
-    hasFailed = true;
-    throw error;
-  } finally {
-    page.undo = isOver && page.undo === undo ? undefined : page.undo;
-    if (hasFailed || !showsResult) {
-      await refreshAfter(hasFailed).catch((error) => {
-        error.message = `${page.said} ${error.message}`.trim(); // a success must not look like a failure
-        throw error;
-      });
+export const act = (work, showsResult = false) =>
+  attempt(async () => {
+    const { undo } = page;
+    let isOver = true;
+    let hasFailed = false;
+    try {
+      page.said = await work();
+      page.chosen = undefined;
+    } catch (error) {
+      isOver = !(error instanceof Problem && error.isPassing);
+      hasFailed = true;
+      throw error;
+    } finally {
+      page.undo = isOver && page.undo === undo ? undefined : page.undo;
+      if (hasFailed || !showsResult) {
+        await refreshAfter(hasFailed).catch((error) => {
+          error.message = `${page.said} ${error.message}`.trim(); // a success must not look like a failure
+          throw error;
+        });
+      }
     }
-  }
-});
+  });
 
 /** @param {number | undefined} id @param {Date} until */
 function isYours(id, until) {
@@ -65,8 +66,8 @@ function isYours(id, until) {
  * @param {People} [people]
  * @returns {Promise<Reservation[]>}
  */
-const create = async (all, people) => (all.length > 1 ? makeSeveral(all, people)
-  : [await postPersistently('/v1/reservations', { ...all[0], ...people })]);
+const create = async (all, people) =>
+  all.length > 1 ? makeSeveral(all, people) : [await postPersistently('/v1/reservations', { ...all[0], ...people })];
 
 /**
  * Shows new reservations, and returns the confirmation message.
@@ -86,8 +87,11 @@ async function showReserved(all) {
   const [start, end] = [time(first.start_time), time(first.end_time)];
   const yours = isYours(seat, end);
   const said = isAhead ? say('seats.said-reserved', { ...called(seat), when: period(start, end) }) : yours;
-  return isPending(first) ? say('party.said-held', called(seat))
-    : all.length > 1 ? say('several.said', { count: all.length }) : said;
+  return isPending(first)
+    ? say('party.said-held', called(seat))
+    : all.length > 1
+      ? say('several.said', { count: all.length })
+      : said;
 }
 
 /**
@@ -117,24 +121,30 @@ async function makeSeveral(all, people) {
  * Returns the handler for a refusal of new reservations. A batch can't be validated, so it is offered no earlier end.
  * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
-const offeringShorter = ([first, ...more], people, retry) => offeringInstead({
-  wanted: { ...first, ...people },
-  ends: more.length ? [] : undefined,
-  until: (end) => ({
-    text: say('out.instead', { when: period(first.start_time, end) }), act: () => retry({ ...first, end_time: end }),
-  }),
-});
+const offeringShorter = ([first, ...more], people, retry) =>
+  offeringInstead({
+    wanted: { ...first, ...people },
+    ends: more.length ? [] : undefined,
+    until: (end) => ({
+      text: say('out.instead', { when: period(first.start_time, end) }),
+      act: () => retry({ ...first, end_time: end }),
+    }),
+  });
 
 /** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
 export function reserveAll(all, people) {
   const refused = offeringShorter(all, people, (shorter) => reserveAll([shorter], people));
-  return act(() => create(all, people).then(showReserved, (error) => {
-    if (all.length === 1 && isTaken(error)) {
-      page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
-      throw error;
-    }
-    return refused(error);
-  }), true);
+  return act(
+    () =>
+      create(all, people).then(showReserved, (error) => {
+        if (all.length === 1 && isTaken(error)) {
+          page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
+          throw error;
+        }
+        return refused(error);
+      }),
+    true,
+  );
 }
 
 /**
@@ -156,8 +166,11 @@ async function createAny(wish, instead) {
   // The wish itself also changes with the clock and with the free seats.
   const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
   /** @type {{reservations: Reservation[], waitlist_entry?: WaitlistEntry}} */
-  const { reservations, waitlist_entry: entry } = await postPersistently('/v1/reservations:any',
-    { ...wish, join_waitlist: true }, intent).catch(async (error) => {
+  const { reservations, waitlist_entry: entry } = await postPersistently(
+    '/v1/reservations:any',
+    { ...wish, join_waitlist: true },
+    intent,
+  ).catch(async (error) => {
     if (!error.needsUpgrade) {
       throw error;
     }
@@ -170,8 +183,10 @@ async function createAny(wish, instead) {
   const [first] = reservations;
   if (first.area !== area) {
     const limits = seatArea === area ? areaQuotas(rules) : [];
-    const text = [say('any.elsewhere', { wanted: areaName(area), area: areaName(first.area) }),
-      ...limits.map((limit) => `${areaName(area)}: ${limit}`)].join(' ');
+    const text = [
+      say('any.elsewhere', { wanted: areaName(area), area: areaName(first.area) }),
+      ...limits.map((limit) => `${areaName(area)}: ${limit}`),
+    ].join(' ');
     page.outcome = { text, isTrue: () => page.mine.some(({ id }) => id === first.id) };
     return `${text} ${said}`;
   }
@@ -191,10 +206,11 @@ export const reserve = (seat, from, until, people) =>
 export const proven = (work, digits) => act(() => withProof(work, digits, (typed) => proven(work, typed)));
 
 /** @param {Seat} seat @param {Date} until */
-export const sitDown = (seat, until) => proven(async (code) => {
-  await post(`/v1/seats/${seat.id}:sitDown`, { end_time: until, code });
-  return isYours(seat.id, until);
-});
+export const sitDown = (seat, until) =>
+  proven(async (code) => {
+    await post(`/v1/seats/${seat.id}:sitDown`, { end_time: until, code });
+    return isYours(seat.id, until);
+  });
 
 /**
  * Moves a reservation to another seat, or to another time if one is given.
@@ -203,14 +219,16 @@ export const sitDown = (seat, until) => proven(async (code) => {
  * @returns {Promise<void>}
  */
 export function moveTo(old, seat, times) {
-  const refused = times && offeringInstead({
-    wanted: { seat_id: seat.id, ...times },
-    old,
-    until: (end) => ({
-      text: say('change.to', { when: period(times.start_time, end) }),
-      act: () => moveTo(old, seat, { ...times, end_time: end }),
-    }),
-  });
+  const refused =
+    times
+    && offeringInstead({
+      wanted: { seat_id: seat.id, ...times },
+      old,
+      until: (end) => ({
+        text: say('change.to', { when: period(times.start_time, end) }),
+        act: () => moveTo(old, seat, { ...times, end_time: end }),
+      }),
+    });
   return proven((code) => move(old, seat, times, code).catch(refused));
 }
 
@@ -223,11 +241,15 @@ async function move(old, seat, times, code) {
   const [from, until] = [time(moved.start_time), time(moved.end_time)];
   const before = times && { start_time: time(old.start_time), end_time: time(old.end_time) };
   const name = seatName(seat.id);
-  page.undo = times && from <= libraryNow() ? undefined : { // a started reservation can't be moved back
-    text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
-    freed: [old],
-    act: () => moveTo(moved, { id: old.seat_id }, before),
-  };
+  page.undo =
+    times && from <= libraryNow()
+      ? undefined
+      : {
+          // a started reservation can't be moved back
+          text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
+          freed: [old],
+          act: () => moveTo(moved, { id: old.seat_id }, before),
+        };
   if (page.changing) {
     go('mine');
   }
@@ -239,17 +261,18 @@ async function move(old, seat, times, code) {
  * @param {Reservation} old
  * @param {'OCCUPIED' | 'BROKEN'} kind
  */
-export const reportProblem = (old, kind) => proven(async (code) => {
-  const now = await post(`/v1/reservations/${old.id}:reportProblem`, { kind, code });
-  rememberSeat(now.seat_id);
-  if (now.id === old.id) {
-    page.notice = say('problem.none-free');
-    return '';
-  }
-  const text = say('problem.moved', called(now.seat_id));
-  page.undo = { text, freed: [old], act: () => moveTo(now, { id: old.seat_id }) };
-  return text;
-});
+export const reportProblem = (old, kind) =>
+  proven(async (code) => {
+    const now = await post(`/v1/reservations/${old.id}:reportProblem`, { kind, code });
+    rememberSeat(now.seat_id);
+    if (now.id === old.id) {
+      page.notice = say('problem.none-free');
+      return '';
+    }
+    const text = say('problem.moved', called(now.seat_id));
+    page.undo = { text, freed: [old], act: () => moveTo(now, { id: old.seat_id }) };
+    return text;
+  });
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
 export function change(group, what) {
@@ -272,68 +295,71 @@ export function change(group, what) {
  * Cancels reservations, or checks out if the user is checked in.
  * @param {Reservation[]} all
  */
-export const giveBack = (all) => act(async () => {
-  /** @type {Reservation[]} */
-  const freed = [];
-  let refusal;
-  for (const each of all) {
-    try {
-      await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
-      freed.push(each);
-      const left = [...freed];
-      page.undo = { text: say('undo.given-back', allCalled(freed)), freed, act: () => takeAgain(left) };
-    } catch (error) {
-      if (!(error instanceof Problem) || error.isPassing) {
-        throw error;
+export const giveBack = (all) =>
+  act(async () => {
+    /** @type {Reservation[]} */
+    const freed = [];
+    let refusal;
+    for (const each of all) {
+      try {
+        await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
+        freed.push(each);
+        const left = [...freed];
+        page.undo = { text: say('undo.given-back', allCalled(freed)), freed, act: () => takeAgain(left) };
+      } catch (error) {
+        if (!(error instanceof Problem) || error.isPassing) {
+          throw error;
+        }
+        refusal ??= error; // continue: later weeks may still be cancellable
       }
-      refusal ??= error; // continue: later weeks may still be cancellable
     }
-  }
-  if (refusal) {
-    throw refusal;
-  }
-  rememberSeat(all[0].seat_id);
-  return say('mine.said-over', allCalled(all));
-});
+    if (refusal) {
+      throw refusal;
+    }
+    rememberSeat(all[0].seat_id);
+    return say('mine.said-over', allCalled(all));
+  });
 
 /**
  * Undoes cancellations or check-outs. If one seat is gone, the others are still taken back.
  * @param {Reservation[]} left loses each reservation that is dealt with, so that a retry skips it
  */
-const takeAgain = (left) => proven(async (code) => {
-  const [{ seat_id: seat, end_time: until }, ...more] = left;
-  let refusal;
-  for (; left.length; left.shift()) {
-    try {
-      await undoOne(left[0], code);
-    } catch (error) {
-      if (!(error instanceof Problem) || error.allowsAnotherCode) {
-        throw error;
+const takeAgain = (left) =>
+  proven(async (code) => {
+    const [{ seat_id: seat, end_time: until }, ...more] = left;
+    let refusal;
+    for (; left.length; left.shift()) {
+      try {
+        await undoOne(left[0], code);
+      } catch (error) {
+        if (!(error instanceof Problem) || error.allowsAnotherCode) {
+          throw error;
+        }
+        refusal ??= error;
       }
-      refusal ??= error;
     }
-  }
-  if (refusal) {
-    throw refusal;
-  }
-  return more.length ? say('several.said', { count: more.length + 1 }) : isYours(seat, time(until));
-});
+    if (refusal) {
+      throw refusal;
+    }
+    return more.length ? say('several.said', { count: more.length + 1 }) : isYours(seat, time(until));
+  });
 
 /**
  * A cluster that is being upgraded can't undo yet, so the seat is reserved again instead.
  * @param {Reservation} old @param {string} [code]
  */
-const undoOne = (old, code) => post(`/v1/reservations/${old.id}:undo`, { code }).catch((error) => {
-  if (error.reason !== 'UPGRADE_UNDER_WAY') {
-    throw error;
-  }
-  if (old.status === 'CHECKED_IN' && !old.party) {
-    return post(`/v1/seats/${old.seat_id}:sitDown`, { end_time: old.end_time, code });
-  }
-  const guests = old.party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as);
-  const times = { start_time: fromNow(time(old.start_time)), end_time: old.end_time };
-  return post('/v1/reservations', { seat_id: old.seat_id, ...times, people: old.party?.people, guests });
-});
+const undoOne = (old, code) =>
+  post(`/v1/reservations/${old.id}:undo`, { code }).catch((error) => {
+    if (error.reason !== 'UPGRADE_UNDER_WAY') {
+      throw error;
+    }
+    if (old.status === 'CHECKED_IN' && !old.party) {
+      return post(`/v1/seats/${old.seat_id}:sitDown`, { end_time: old.end_time, code });
+    }
+    const guests = old.party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as);
+    const times = { start_time: fromNow(time(old.start_time)), end_time: old.end_time };
+    return post('/v1/reservations', { seat_id: old.seat_id, ...times, people: old.party?.people, guests });
+  });
 
 /** The extension that is offered if the usual one is refused. */
 const shortExtensionMinutes = 15;
@@ -366,11 +392,12 @@ export function changeEnd(group, end) {
  *
  * @param {Date} from @param {Date} until @param {number} [seat]
  */
-export const wait = (from, until, seat) => act(async () => {
-  const place = seat ? { seat_id: seat } : { branch: page.branch, area: page.area };
-  const entry = await post('/v1/waitlist', { ...place, desired_time: from, desired_end_time: until });
-  return showWaiting(entry, say('waiting.said'));
-}, true);
+export const wait = (from, until, seat) =>
+  act(async () => {
+    const place = seat ? { seat_id: seat } : { branch: page.branch, area: page.area };
+    const entry = await post('/v1/waitlist', { ...place, desired_time: from, desired_end_time: until });
+    return showWaiting(entry, say('waiting.said'));
+  }, true);
 
 /**
  * Adds a new waitlist entry to the page. The message stays below the plan until the wait ends or a seat is offered.
@@ -383,7 +410,8 @@ async function showWaiting(entry, text) {
 }
 
 /** @param {WaitlistEntry} entry */
-export const waitNoLonger = (entry) => act(async () => {
-  await ask(`/v1/waitlist/${entry.id}`, { verb: 'DELETE' });
-  return say('waiting.said-over');
-});
+export const waitNoLonger = (entry) =>
+  act(async () => {
+    await ask(`/v1/waitlist/${entry.id}`, { verb: 'DELETE' });
+    return say('waiting.said-over');
+  });

@@ -18,14 +18,14 @@ const [daysBefore, dayCount] = [2, 5];
  * @param {Notice} notice
  */
 async function isClosed({ seat_id: id, start_time: start, end_time: end }) {
-  const seat = page.live?.seats.get(id) ?? await ask(`/v1/seats/${id}`);
+  const seat = page.live?.seats.get(id) ?? (await ask(`/v1/seats/${id}`));
   const path = `${pathOf(seat.branch)}/openDays?from_date=${daysAfter(date(time(start)), -daysBefore)}`;
   const isOpen = async (/** @type {string} */ area) => {
     /** @type {{days: import('dlsms/api').components['schemas']['OpenDay'][]}} */
     const { days } = await ask(`${path}&day_count=${dayCount}&area=${encodeURIComponent(area)}`);
     return days.some((day) => day.open_periods?.some((each) => overlaps(each, time(start), time(end))));
   };
-  return !await isOpen('') && !await isOpen(seat.area);
+  return !(await isOpen('')) && !(await isOpen(seat.area));
 }
 
 const readClosed = reader(async (ids) => {

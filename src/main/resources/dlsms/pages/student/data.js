@@ -41,7 +41,8 @@ useZone(localStorage.getItem(zones) ?? undefined);
 export function rulesAt(place) {
   const isLater = place.start_time && time(place.start_time) > libraryNow();
   return isLater && placeOf(place) === placeOf(page) && Object.keys(page.laterRules).length
-    ? rulesFrom(time(place.start_time)) : rules.get(placeOf(place)) ?? {};
+    ? rulesFrom(time(place.start_time))
+    : (rules.get(placeOf(place)) ?? {});
 }
 
 /** @param {{branch?: string, area?: string}} place */
@@ -60,8 +61,12 @@ export async function enter() {
     if (last && !page.desk && !page.live) {
       watch(last, planned);
     }
-    const { user, place } = await load(isShown ? { branch: page.branch, area: page.area }
-      : { branch: last, area: planned || (localStorage.getItem(lastArea) ?? ''), prefer_reserved: !planned }, isShown);
+    const { user, place } = await load(
+      isShown
+        ? { branch: page.branch, area: page.area }
+        : { branch: last, area: planned || (localStorage.getItem(lastArea) ?? ''), prefer_reserved: !planned },
+      isShown,
+    );
     page.refreshes += 1;
     page.branches = place?.branches ?? [];
     useLibraryExceptLogo(place?.library ?? {});
@@ -116,7 +121,7 @@ export async function refreshMine(isLatest = false) {
  * @param {boolean} hasFailed
  */
 export const refreshAfter = (hasFailed) =>
-  (hasFailed && page.live ? loadPlace(load, true) : load({ own_only: true }, hasFailed));
+  hasFailed && page.live ? loadPlace(load, true) : load({ own_only: true }, hasFailed);
 
 /** Counters that keep a late response from replacing newer data. */
 const order = { sent: 0, shown: 0, added: 0 };
@@ -144,8 +149,10 @@ function useOwn(overview) {
   overview.group_room_ids?.forEach((id) => roomIds.add(id));
   if (overview.invitations) {
     useInvitations(overview.invitations);
-  } else { // an older node's overview has none
-    ask('/v1/users/me/invitations').then((all) => page.overview === overview && useInvitations(all.reservations))
+  } else {
+    // an older node's overview has none
+    ask('/v1/users/me/invitations')
+      .then((all) => page.overview === overview && useInvitations(all.reservations))
       .then(show, () => {});
   }
   overview.own_rules.forEach((each) => rules.set(placeOf(each), each));
@@ -153,8 +160,9 @@ function useOwn(overview) {
     areasOf.set(area.branch, [area, ...(areasOf.get(area.branch) ?? []).filter(({ id }) => id !== area.id)]);
   }
   const offered = page.waiting.filter((each) => each.held).map((each) => each.id);
-  page.waiting = overview.waitlist_entries
-    .filter((each) => (each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each)));
+  page.waiting = overview.waitlist_entries.filter((each) =>
+    each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each),
+  );
   for (const offer of page.waiting.filter((each) => each.held && !offered.includes(each.id))) {
     page.heard = say('waiting.heard', { ...seatAndArea(offer.offered_seat_id), time: dueAt(offer.offer_end_time) });
   }
@@ -186,11 +194,12 @@ function saveMine() {
  */
 export async function addOwn(reservations, entries = []) {
   // A reservation can end a wait, and a new entry can get an offer immediately.
-  const isIncomplete = page.waiting.length || !entries.every(stillWaits)
-    || reservations.some((each) => !rules.has(placeOf(each)));
+  const isIncomplete =
+    page.waiting.length || !entries.every(stillWaits) || reservations.some((each) => !rules.has(placeOf(each)));
   order.added += 1;
-  page.mine = [...page.mine.filter((old) => !reservations.some(({ id }) => id === old.id)), ...reservations]
-    .sort((one, other) => +time(one.start_time) - +time(other.start_time) || one.id - other.id);
+  page.mine = [...page.mine.filter((old) => !reservations.some(({ id }) => id === old.id)), ...reservations].sort(
+    (one, other) => +time(one.start_time) - +time(other.start_time) || one.id - other.id,
+  );
   saveMine();
   if (isIncomplete) {
     await refreshAfter(false).catch(() => {}); // the write has succeeded even if this fails
@@ -239,16 +248,19 @@ function announce(added) {
 
 /** @param {{seat_id?: number}[]} records */
 async function getNames(records) {
-  const unknown = new Set(records.map((each) => each.seat_id ?? 0)
-    .filter((id) => !names.has(id) && !page.live?.seats.has(id)));
+  const unknown = new Set(
+    records.map((each) => each.seat_id ?? 0).filter((id) => !names.has(id) && !page.live?.seats.has(id)),
+  );
   unknown.delete(0); // a notice without a seat
-  await Promise.all([...unknown].map(async (id) => {
-    const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
-    if (seat) {
-      names.set(id, nameOf(seat));
-      roomIds[isRoom(seat) ? 'add' : 'delete'](id);
-    }
-  }));
+  await Promise.all(
+    [...unknown].map(async (id) => {
+      const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
+      if (seat) {
+        names.set(id, nameOf(seat));
+        roomIds[isRoom(seat) ? 'add' : 'delete'](id);
+      }
+    }),
+  );
 }
 
 /**
@@ -327,10 +339,16 @@ export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_
 }
 
 function refreshOwn() {
-  if (page.asOf && page.isKnown) { // the page shows saved data, without buttons
-    enter().catch(() => {}).finally(show); // a failure is retried every minute
-  } else if (page.live?.seats.size) { // otherwise the data was just requested
-    refreshMine(true).catch(() => {}).finally(show);
+  if (page.asOf && page.isKnown) {
+    // the page shows saved data, without buttons
+    enter()
+      .catch(() => {})
+      .finally(show); // a failure is retried every minute
+  } else if (page.live?.seats.size) {
+    // otherwise the data was just requested
+    refreshMine(true)
+      .catch(() => {})
+      .finally(show);
   }
 }
 
@@ -346,7 +364,9 @@ function changed() {
   loadPlaceIfDue();
   const offered = offersOf(seats);
   if (page.waiting.length && offered !== offers) {
-    refreshMine(true).catch(() => {}).finally(show);
+    refreshMine(true)
+      .catch(() => {})
+      .finally(show);
   }
   offers = offered;
   show();
@@ -371,7 +391,9 @@ function refreshPlace() {
 /** Loads the plans, booking rules and opening hours of the current area, at most once an hour. */
 function loadPlaceIfDue() {
   if (page.user && page.area && !entering && (asked !== placeToday() || Date.now() - askedAt > placeMillisMax)) {
-    loadPlace(askOverview, false).catch(() => {}).finally(show); // the next seat update retries
+    loadPlace(askOverview, false)
+      .catch(() => {})
+      .finally(show); // the next seat update retries
   }
 }
 

@@ -42,8 +42,9 @@ export async function startWorker() {
 
 /** Has the service worker store this version of the pages. */
 export async function keepPages() {
-  const linked = [...document.querySelectorAll('link, script[src]')]
-    .map((each) => each.getAttribute('href') ?? each.getAttribute('src'));
+  const linked = [...document.querySelectorAll('link, script[src]')].map(
+    (each) => each.getAttribute('href') ?? each.getAttribute('src'),
+  );
   if (textsAddress) {
     (await startWorker()).active?.postMessage({ linked, textsAddress });
   }

@@ -18,19 +18,31 @@ const isAhead = (end) => time(end) > libraryNow();
 const isRecent = (notice) => +libraryNow() - +time(notice.create_time) < recentMillis;
 
 /** Returns the reservation or invitation, if it still has the notice's times. @param {Notice} notice */
-const stayOf = (notice) => [...page.mine, ...page.invitations].find((each) => each.id === notice.reservation_id
-  && each.start_time === notice.start_time && each.end_time === notice.end_time);
+const stayOf = (notice) =>
+  [...page.mine, ...page.invitations].find(
+    (each) =>
+      each.id === notice.reservation_id && each.start_time === notice.start_time && each.end_time === notice.end_time,
+  );
 
 /** @param {Notice} notice */
 const isWaiting = ({ start_time: start }) => page.waiting.some((each) => !start || each.desired_time === start);
 
 /** Whether no later notice is about the same allocation or loan. @type {Check} */
-const isLatest = (notice, later) => isRecent(notice) && !later.some((each) => (notice.loan_id
-  ? each.loan_id === notice.loan_id : each.allocation_id === notice.allocation_id));
+const isLatest = (notice, later) =>
+  isRecent(notice)
+  && !later.some((each) =>
+    notice.loan_id ? each.loan_id === notice.loan_id : each.allocation_id === notice.allocation_id,
+  );
 
 /** @param {string[]} statuses @returns {Check} */
-const hasApplication = (...statuses) => (notice, later) => isLatest(notice, later) && (knownLoans()?.applications
-  .some((each) => each.allocation_id === notice.allocation_id && statuses.includes(each.status)) ?? true);
+const hasApplication =
+  (...statuses) =>
+  (notice, later) =>
+    isLatest(notice, later)
+    && (knownLoans()?.applications.some(
+      (each) => each.allocation_id === notice.allocation_id && statuses.includes(each.status),
+    )
+      ?? true);
 
 /** @param {Notice} notice */
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
@@ -47,8 +59,10 @@ const isEntered = ({ start_time: start, end_time: end }) =>
 function isStillLost(notice) {
   const [told, end] = [time(notice.create_time), time(notice.end_time)];
   const until = end > told ? end : new Date(+told + dayMillis);
-  return until > libraryNow()
-    && !page.mine.some((each) => time(each.create_time) > told && overlaps(each, time(notice.start_time), until));
+  return (
+    until > libraryNow()
+    && !page.mine.some((each) => time(each.create_time) > told && overlaps(each, time(notice.start_time), until))
+  );
 }
 
 const user = () => page.overview?.user;
@@ -66,46 +80,73 @@ const checks = [
   [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],
   [['GUEST_DECLINED'], (notice) => stayOf(notice)?.party?.guests.some((each) => each.answer === 'DECLINED')],
   [['CANCELLED', 'NOT_CONFIRMED', 'APPROVAL_REFUSED', 'NOT_APPROVED', 'DRAW_REFUSED'], isStillLost],
-  [['MEETING_CANCELLED'], (notice) => isAhead(notice.end_time)
-    && !page.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time)],
-  [['NO_SHOW', 'STAYED_AWAY'], (notice, later) => isRecent(notice) && !later.some((each) =>
-    ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time)],
+  [
+    ['MEETING_CANCELLED'],
+    (notice) =>
+      isAhead(notice.end_time)
+      && !page.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time),
+  ],
+  [
+    ['NO_SHOW', 'STAYED_AWAY'],
+    (notice, later) =>
+      isRecent(notice)
+      && !later.some(
+        (each) => ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time,
+      ),
+  ],
   [['WAITS_ON', 'CLOSED_THEN', 'DRAW_LOST'], isWaiting],
-  [['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'], (notice) => isRecent(notice)
-    && !page.waiting.some((each) => time(each.create_time) > time(notice.create_time))],
-  [['DRAW_STOPPED'], (notice) => isRecent(notice)
-    && !page.overview?.draw_entries?.some((each) => each.weekdays.length)],
-  [['WAIT_CHANGED'], (notice) =>
-    page.waiting.some((each) => each.desired_time === notice.start_time && each.desired_end_time === notice.end_time)],
+  [
+    ['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'],
+    (notice) => isRecent(notice) && !page.waiting.some((each) => time(each.create_time) > time(notice.create_time)),
+  ],
+  [
+    ['DRAW_STOPPED'],
+    (notice) => isRecent(notice) && !page.overview?.draw_entries?.some((each) => each.weekdays.length),
+  ],
+  [
+    ['WAIT_CHANGED'],
+    (notice) =>
+      page.waiting.some((each) => each.desired_time === notice.start_time && each.desired_end_time === notice.end_time),
+  ],
   [['DRAW_CHANGED'], isEntered],
   [['DRAW_SKIPPED'], (notice) => isAhead(notice.end_time) && !isEntered(notice)],
   [['DRAW_PARTY_WON'], (notice) => isAhead(notice.end_time)],
   [['PAUSED'], ({ end_time: end }) => isAhead(end) && isAhead(user()?.paused_until_time)],
-  [['PAUSED_HERE'], ({ end_time: end }) => isAhead(end)
-    && user()?.local_suspensions.some((each) => each.end_time === end)],
+  [
+    ['PAUSED_HERE'],
+    ({ end_time: end }) => isAhead(end) && user()?.local_suspensions.some((each) => each.end_time === end),
+  ],
   [['BLOCKED'], () => user()?.blocked],
-  [['UNBLOCKED', 'PAUSE_LIFTED'], (notice) =>
-    isRecent(notice) && !user()?.blocked && !isAhead(user()?.paused_until_time)],
+  [
+    ['UNBLOCKED', 'PAUSE_LIFTED'],
+    (notice) => isRecent(notice) && !user()?.blocked && !isAhead(user()?.paused_until_time),
+  ],
   [['LENT_SEAT_CLOSED'], (notice) => isAhead(notice.end_time)],
   [['APPLICATION_WAITS', 'PLACE_LOST'], hasApplication('WAITING')],
   [['PLACE_REPLACED'], hasApplication('OFFERED')],
   [['PLACE_IMPROVED'], hasApplication('OFFERED', 'ACCEPTED')],
   [['LOAN_MADE'], (notice, later) => isLatest(notice, later) && loanOf(notice)?.state !== 'OVER'],
-  [['LOAN_ENDS_SOON'], (notice) => isAhead(notice.end_time) && loanOf(notice)?.state !== 'OVER'
-    && (loanOf(notice)?.last_day ?? '') <= date(time(notice.end_time))],
+  [
+    ['LOAN_ENDS_SOON'],
+    (notice) =>
+      isAhead(notice.end_time)
+      && loanOf(notice)?.state !== 'OVER'
+      && (loanOf(notice)?.last_day ?? '') <= date(time(notice.end_time)),
+  ],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
 ];
 
 /** @param {Notice} notice */
-const subjectOf = (notice) => [notice.kind, notice.reservation_id, notice.seat_id, notice.loan_id,
-  notice.allocation_id, notice.end_time].join();
+const subjectOf = (notice) =>
+  [notice.kind, notice.reservation_id, notice.seat_id, notice.loan_id, notice.allocation_id, notice.end_time].join();
 
 /** Returns the notices that are still true, newest first and without repetitions. */
-export const news = () => page.told.filter((notice, at) => {
-  const later = page.told.slice(0, at);
-  const holds = checks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
-  return holds(notice, later) && !later.some((each) => subjectOf(each) === subjectOf(notice));
-});
+export const news = () =>
+  page.told.filter((notice, at) => {
+    const later = page.told.slice(0, at);
+    const holds = checks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
+    return holds(notice, later) && !later.some((each) => subjectOf(each) === subjectOf(notice));
+  });
 
 const readKey = () => `dlsms.seen.${page.user?.id}`;
 
@@ -124,5 +165,7 @@ export function markRead() {
 export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED';
 
 /** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
-export const newsCount = () => unread().length + page.waiting.filter((each) => each.held).length
+export const newsCount = () =>
+  unread().length
+  + page.waiting.filter((each) => each.held).length
   + new Set(page.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;

@@ -20,8 +20,10 @@ export const pathOf = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 export async function askOverview(query, isLatest) {
   needsLeader ||= isLatest;
   const isLocal = !needsLeader;
-  const search = Object.entries(query).filter(([, value]) => value)
-    .map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&');
+  const search = Object.entries(query)
+    .filter(([, value]) => value)
+    .map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
+    .join('&');
   try {
     const overview = await ask(`/v1/users/me/overview?${search}`, { isLocal });
     needsLeader &&= isLocal;
@@ -32,7 +34,8 @@ export async function askOverview(query, isLatest) {
     if (error instanceof Problem && error.needsUpgrade) {
       return fromOlderNode(query);
     }
-    if (error instanceof Problem && error.reason === 'ACCOUNT_UNKNOWN' && isLocal) { // the account may be new
+    if (error instanceof Problem && error.reason === 'ACCOUNT_UNKNOWN' && isLocal) {
+      // the account may be new
       return askOverview(query, true);
     }
     throw error;
@@ -48,11 +51,19 @@ async function fromOlderNode(query) {
   const [{ user }, { reservations }, { entries }, settings] = await Promise.all([
     ask('/v1/sessions/current'),
     ask('/v1/users/me/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN'),
-    ask('/v1/users/me/waitlist'), ask('/v1/users/me/messageSettings').catch(() => ({})),
+    ask('/v1/users/me/waitlist'),
+    ask('/v1/users/me/messageSettings').catch(() => ({})),
   ]);
   return {
-    user, reservations, waitlist_entries: entries, notices_pending: true, loans_need_attention: true, seat_labels: {},
-    push_key: settings.push_key, push_subscription_keys: [], own_areas: [],
+    user,
+    reservations,
+    waitlist_entries: entries,
+    notices_pending: true,
+    loans_need_attention: true,
+    seat_labels: {},
+    push_key: settings.push_key,
+    push_subscription_keys: [],
+    own_areas: [],
     own_rules: await Promise.all(reservations.map(rulesOf)),
     place: query.own_only ? undefined : await placeOf((query.prefer_reserved && reservations[0]) || query),
   };

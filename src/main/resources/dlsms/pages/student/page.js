@@ -141,7 +141,7 @@ export const names = new Map();
 /** @param {number | undefined} id */
 export function seatName(id = 0) {
   const seat = page.live?.seats.get(id);
-  return seat ? nameOf(seat) : names.get(id) ?? String(id);
+  return seat ? nameOf(seat) : (names.get(id) ?? String(id));
 }
 
 /**
@@ -252,9 +252,13 @@ export function show() {
 
 /** @type {Element | null} the control that was pressed last */
 let pressed = null;
-document.addEventListener('click', ({ target }) => {
-  pressed = target instanceof Element ? target.closest('button, a, input, select') : null;
-}, true);
+document.addEventListener(
+  'click',
+  ({ target }) => {
+    pressed = target instanceof Element ? target.closest('button, a, input, select') : null;
+  },
+  true,
+);
 
 /** @type {Set<Element | null>} the controls whose actions are running or queued */
 const pending = new Set();
@@ -339,9 +343,26 @@ export const forgetKept = () => localStorage.removeItem(keptKey);
 export function signedOut() {
   page.live?.close();
   Object.assign(page, {
-    user: undefined, live: undefined, mine: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
-    changing: undefined, undo: undefined, wayOut: undefined, heard: '', overview: undefined, invitations: [],
-    start: undefined, minutes: usualMinutes, together: 1, weeks: 1, features: new Set(), people: 0, isAsking: false,
+    user: undefined,
+    live: undefined,
+    mine: [],
+    waiting: [],
+    told: [],
+    chosen: undefined,
+    asOf: undefined,
+    changing: undefined,
+    undo: undefined,
+    wayOut: undefined,
+    heard: '',
+    overview: undefined,
+    invitations: [],
+    start: undefined,
+    minutes: usualMinutes,
+    together: 1,
+    weeks: 1,
+    features: new Set(),
+    people: 0,
+    isAsking: false,
   });
   sessionEnds();
   forgetKept();

@@ -33,7 +33,8 @@ const refusal = () => html`
 /** Fills the best slot of the rendered page. A refusal beside the main button ends when the selection changes. */
 export function placeRefusal() {
   const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
-  const best = ['main', page.actionCard, 'top'].map((name) => slots.find((each) => each.dataset.name === name))
+  const best = ['main', page.actionCard, 'top']
+    .map((name) => slots.find((each) => each.dataset.name === name))
     .find(Boolean);
   const isNew = shown.text !== page.notice;
   const selection = currentSelection();

@@ -38,14 +38,19 @@ export const accountEnds = {
   view: () => html`
     <div class="title"><h1>${say('ends.title')}</h1></div>
     <p class="lead">${say('ends.how')}</p>
-    ${loaded(() => (capacity.known ? html`
+    ${loaded(() =>
+      capacity.known
+        ? html`
       <div class="ends">${unused(capacity.known)}${missing()}${room(capacity.known)}</div>
-      ${endingList(capacity.known)}` : nothing))}`,
+      ${endingList(capacity.known)}`
+        : nothing,
+    )}`,
 };
 
 /** @param {AccountEnds} known */
 function unused({ unused_months: months = 0 }) {
-  const choices = [...new Set([0, ...usualMonths, months])].sort((one, other) => one - other)
+  const choices = [...new Set([0, ...usualMonths, months])]
+    .sort((one, other) => one - other)
     .map((id) => ({ id, text: id ? say('ends.after-months', { count: id }) : say('ends.never') }));
   const send = (/** @type {SubmitEvent} */ event) => {
     const body = { unused_months: Number(fields(event).months) };
@@ -75,17 +80,21 @@ const room = (known) => html`
       <progress max=${known.seats_max ?? 1} value=${known.seat_count ?? 0}></progress></label></section>`;
 
 /** @param {User[]} users @param {string} name */
-const saveButton = (users, name) => html`<button type="button" @click=${() => save(name, [
-  ['student_id', 'name', 'group', 'email'],
-  ...users.map((each) => [each.student_id ?? '', each.name ?? '', each.group ?? '', each.email ?? '']),
-])}>${say('ends.save-list')}</button>`;
+const saveButton = (users, name) =>
+  html`<button type="button" @click=${() =>
+    save(name, [
+      ['student_id', 'name', 'group', 'email'],
+      ...users.map((each) => [each.student_id ?? '', each.name ?? '', each.group ?? '', each.email ?? '']),
+    ])}>${say('ends.save-list')}</button>`;
 
 /** @param {number} total */
-const more = (total) => (total > shownMax
-  ? html`<p class="small">${say('ends.first-shown', { count: shownMax })}</p>` : nothing);
+const more = (total) =>
+  total > shownMax ? html`<p class="small">${say('ends.first-shown', { count: shownMax })}</p>` : nothing;
 
 /** @param {AccountEnds} known */
-const endingList = ({ ending_count: total = 0 }) => (state.ending.length ? html`
+const endingList = ({ ending_count: total = 0 }) =>
+  state.ending.length
+    ? html`
   <div class="title ending"><h2 class="grow">${count('ends.ending', total)}</h2>
     ${saveButton(state.ending, 'ending-accounts.xlsx')}
     <button id="keep-all" @click=${() => keep(state.ending)}>${say('ends.keep-all')}</button></div>
@@ -93,19 +102,26 @@ const endingList = ({ ending_count: total = 0 }) => (state.ending.length ? html`
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
       <th scope="col">${say('staff.group')}</th><th scope="col">${say('ends.mail')}</th>
       <th scope="col" colspan="2">${say('ends.on')}</th></tr></thead>
-    <tbody>${state.ending.slice(0, shownMax).map((each) => html`<tr>
+    <tbody>${state.ending.slice(0, shownMax).map(
+      (each) => html`<tr>
       <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
       <td>${each.email || say('ends.no-mail')}</td><td>${day(time(each.end_time))}</td>
       <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keep([each])}>
-        ${say('ends.keep')}</button></td></tr>`)}</tbody></table></div>
-  ${more(total)}` : html`<p class="lead ending">${say('ends.none-ending')}</p>`);
+        ${say('ends.keep')}</button></td></tr>`,
+    )}</tbody></table></div>
+  ${more(total)}`
+    : html`<p class="lead ending">${say('ends.none-ending')}</p>`;
 
 /** @param {User[]} users */
-const keep = (users) => attempt(async () => {
-  await ask('/v1/users:keep', { verb: 'POST', body: { user_ids: users.map((each) => each.id) } });
-  await refresh();
-  document.getElementById('content')?.focus(); // The focused button was removed with its row.
-}, count('ends.kept', users.length));
+const keep = (users) =>
+  attempt(
+    async () => {
+      await ask('/v1/users:keep', { verb: 'POST', body: { user_ids: users.map((each) => each.id) } });
+      await refresh();
+      document.getElementById('content')?.focus(); // The focused button was removed with its row.
+    },
+    count('ends.kept', users.length),
+  );
 
 /** Opens a dialog that lists the users missing from an uploaded file, and ends the accounts that staff select. */
 function compare() {
@@ -113,14 +129,15 @@ function compare() {
   let found;
   /** @type {Set<User>} */
   let ticked = new Set();
-  const chosen = (/** @type {Event} */ event) => attempt(async () => {
-    const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
-    found = undefined;
-    if (file) {
-      found = await upload('/v1/users:findMissing', { file: await readTable(file) });
-    }
-    ticked = new Set(found?.users);
-  });
+  const chosen = (/** @type {Event} */ event) =>
+    attempt(async () => {
+      const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
+      found = undefined;
+      if (file) {
+        found = await upload('/v1/users:findMissing', { file: await readTable(file) });
+      }
+      ticked = new Set(found?.users);
+    });
   const send = async (/** @type {Record<string, string>} */ values) => {
     const body = { user_ids: [...ticked].map((each) => each.id), days: Number(values.days) };
     await ask('/v1/users:end', { verb: 'POST', body });
@@ -128,13 +145,18 @@ function compare() {
     close();
     await refresh();
   };
-  open(() => form(say('ends.missing'), html`
+  open(() =>
+    form(
+      say('ends.missing'),
+      html`
     <p>${say('ends.file-how')}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
     ${found ? missingList(found, ticked) : progressBar()}`,
-  found && ticked.size ? { text: count('ends.end', ticked.size), send } : undefined,
-  found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing));
+      found && ticked.size ? { text: count('ends.end', ticked.size), send } : undefined,
+      found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing,
+    ),
+  );
 }
 
 /**
@@ -161,14 +183,26 @@ function missingList({ users, total_count: total }, ticked) {
   return html`
     <p role="status"><b>${count('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
-    ${groups.length > 1 ? html`<div class="row groups">${groups.map((group) => tick(
-      `${group[0].group || say('ends.no-group')} (${figure(group.length)})`, group, ticked))}</div>` : nothing}
+    ${
+      groups.length > 1
+        ? html`<div class="row groups">${groups.map((group) =>
+            tick(`${group[0].group || say('ends.no-group')} (${figure(group.length)})`, group, ticked),
+          )}</div>`
+        : nothing
+    }
     <div class="sheets preview" tabindex="0" role="region" aria-label=${say('staff.preview')}><table class="table">
       <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
         <th scope="col">${say('staff.group')}</th></tr></thead>
-      <tbody>${users.slice(0, shownMax).map((each) => html`<tr><td>${tick(each.name ?? '', [each], ticked)}</td>
-        <td>${each.student_id}</td><td>${each.group}</td></tr>`)}</tbody></table></div>
+      <tbody>${users.slice(0, shownMax).map(
+        (each) => html`<tr><td>${tick(each.name ?? '', [each], ticked)}</td>
+        <td>${each.student_id}</td><td>${each.group}</td></tr>`,
+      )}</tbody></table></div>
     ${more(users.length)}
     ${untold ? html`<p>${count('ends.untold', untold)}</p>` : nothing}
-    ${select(say('ends.when'), 'days', usualDays.map((id) => ({ id, text: say('ends.in-days', { count: id }) })), 30)}`;
+    ${select(
+      say('ends.when'),
+      'days',
+      usualDays.map((id) => ({ id, text: say('ends.in-days', { count: id }) })),
+      30,
+    )}`;
 }

@@ -29,22 +29,39 @@ export function showCodes(report) {
 
 export const hasCodes = () => state.codes.length > 0 && state.owner === desk.user?.id;
 
-const codesTable = () => [['student_id', 'name', 'code'],
-  ...state.codes.map((each) => [each.student_id ?? '', each.name ?? '', each.code ?? ''])];
+const codesTable = () => [
+  ['student_id', 'name', 'code'],
+  ...state.codes.map((each) => [each.student_id ?? '', each.name ?? '', each.code ?? '']),
+];
 
-const slipRanges = () => select(say('staff.slips-shown'), '',
-  Array.from({ length: Math.ceil(state.codes.length / slipsMax) }, (_, at) => at * slipsMax)
-    .map((first) => ({ id: String(first), text: `${first + 1}–${Math.min(first + slipsMax, state.codes.length)}` })),
-  String(state.firstSlip), (event) => { state.firstSlip = Number(value(event)); show(); });
+const slipRanges = () =>
+  select(
+    say('staff.slips-shown'),
+    '',
+    Array.from({ length: Math.ceil(state.codes.length / slipsMax) }, (_, at) => at * slipsMax).map((first) => ({
+      id: String(first),
+      text: `${first + 1}–${Math.min(first + slipsMax, state.codes.length)}`,
+    })),
+    String(state.firstSlip),
+    (event) => {
+      state.firstSlip = Number(value(event));
+      show();
+    },
+  );
 
 export const codes = () => html`
   <div class="title no-print"><h1>${count('staff.code-count', state.codes.length)}</h1>
     <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
     <button @click=${() => save('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
-    <button @click=${() => { state.codes = []; show(); }}>${say('staff.done')}</button></div>
+    <button @click=${() => {
+      state.codes = [];
+      show();
+    }}>${say('staff.done')}</button></div>
   <p class="lead no-print">${say(signInWays(show)?.strict ? 'staff.codes-how-strict' : 'staff.codes-how')}</p>
   <div class="printed-address no-print">${addressField(show)}</div>
   ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRanges()}</div>` : nothing}
-  <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map((each) => html`<li>
+  <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map(
+    (each) => html`<li>
     <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>
-    <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`)}</ul>`;
+    <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`,
+  )}</ul>`;

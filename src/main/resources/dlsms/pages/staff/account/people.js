@@ -54,23 +54,31 @@ const refresh = (token = '') => update(() => read(token));
 
 /** @type {import('../desk.js').Page} */
 export const people = {
-  enter: () => load(() => {
-    glance(async () => {
-      state.sharing = (await ask(`/v1/users?shared_cards=true&page_size=${sharingMax}`)).users;
-      state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
-    });
-    return read();
-  }),
-  view: () => (hasCodes() ? codes() : html`
+  enter: () =>
+    load(() => {
+      glance(async () => {
+        state.sharing = (await ask(`/v1/users?shared_cards=true&page_size=${sharingMax}`)).users;
+        state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
+      });
+      return read();
+    }),
+  view: () =>
+    hasCodes()
+      ? codes()
+      : html`
     <div class="title"><h1>${say('staff.people')}</h1>
-      ${may('administer') ? html`
+      ${
+        may('administer')
+          ? html`
         <button @click=${() => importTable('users', imported)}>${say('staff.import')}</button>
         <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
         <a class="button" href="#accounts">${say('ends.title')}</a>
-        <button class="main" @click=${() => add()}>${say('staff.add-person')}</button>` : nothing}</div>
+        <button class="main" @click=${() => add()}>${say('staff.add-person')}</button>`
+          : nothing
+      }</div>
     ${state.sharing.length ? sharedCards() : nothing}
     ${searchForm()}
-    ${loaded(state.found ? results : loading, state.found && !state.users.length ? nobody(state.found) : '')}`),
+    ${loaded(state.found ? results : loading, state.found && !state.users.length ? nobody(state.found) : '')}`,
 };
 
 const searchForm = () => html`
@@ -78,8 +86,10 @@ const searchForm = () => html`
     <input type="search" class="search" name="query" autocomplete="off" value=${state.search.query ?? ''}
       aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}>
     <select name="with_role" aria-label=${say('staff.role')}><option value="">${say('staff.any-role')}</option>
-      ${allRoles().map(({ id, text }) => html`
-        <option value=${id} ?selected=${id === state.search.role}>${text}</option>`)}
+      ${allRoles().map(
+        ({ id, text }) => html`
+        <option value=${id} ?selected=${id === state.search.role}>${text}</option>`,
+      )}
     </select>
     <input name="in_group" maxlength="50" autocomplete="off" value=${state.search.group ?? ''}
       aria-label=${say('staff.group')} placeholder=${say('staff.group')}>
@@ -90,8 +100,12 @@ const searchForm = () => html`
 /** @param {Event} event */
 function typed(event) {
   event.preventDefault();
-  const { query, with_role: role, in_group: group, suspended } =
-    valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget));
+  const {
+    query,
+    with_role: role,
+    in_group: group,
+    suspended,
+  } = valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget));
   state.search = Object.fromEntries(Object.entries({ query, role, group, suspended }).filter(([, text]) => text));
   clearTimeout(state.next);
   state.next = setTimeout(refresh, debounceMillis);
@@ -112,9 +126,11 @@ const table = (users, label) => html`
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
       <th scope="col">${say('staff.card')}</th><th scope="col">${say('staff.group')}</th>
       <th scope="col">${say('staff.standing')}</th></tr></thead>
-    <tbody>${users.map((each) => html`<tr>
+    <tbody>${users.map(
+      (each) => html`<tr>
       <td><button class="name" @click=${() => openPerson(each)}>${each.name}</button></td>
-      <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${standing(each)}</td></tr>`)}</tbody>
+      <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${standing(each)}</td></tr>`,
+    )}</tbody>
   </table></div>`;
 
 const results = () => html`
@@ -122,41 +138,51 @@ const results = () => html`
   ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`;
 
 /** @param {User} each */
-const standing = (each) => [
-  jobOf(each),
-  each.blocked ? say('staff.blocked') : '',
-  currentSuspensions(each).length ? say('staff.paused') : '',
-  each.end_time ? say('ends.soon') : '',
-].filter(Boolean).join(', ');
+const standing = (each) =>
+  [
+    jobOf(each),
+    each.blocked ? say('staff.blocked') : '',
+    currentSuspensions(each).length ? say('staff.paused') : '',
+    each.end_time ? say('ends.soon') : '',
+  ]
+    .filter(Boolean)
+    .join(', ');
 
 // Opens the form that adds a user via a one-row import. The user gets a sign-in code, so staff never see a password.
-const add = (roles = roleFields()) => open(() => form(say('staff.add-person'), html`
+const add = (roles = roleFields()) =>
+  open(() =>
+    form(
+      say('staff.add-person'),
+      html`
   <p>${say('staff.add-person-how')}</p>
   ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}
     ${field(say('staff.card'), 'card', '', { max: 64 })}</div>
   ${field(say('staff.email'), 'email', '', { type: 'email' })}
   ${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}
-  ${roles.view()}`, {
-  text: say('staff.add'),
-  send: async (values) => {
-    const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
-    const body = importOf([columns, columns.map((each) => values[each])]);
-    // An import would overwrite the account of somebody who already has this ID.
-    const trial = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
-    const report = trial.added ? await ask('/v1/users:import', { verb: 'POST', body }) : trial;
-    if (!report.new_accounts?.length) {
-      desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
-      return;
-    }
-    if (values.role !== 'STUDENT') {
-      const user = encodeURIComponent(`student:${values.student_id}`);
-      await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
-    }
-    close();
-    imported(report);
-  },
-}));
+  ${roles.view()}`,
+      {
+        text: say('staff.add'),
+        send: async (values) => {
+          const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
+          const body = importOf([columns, columns.map((each) => values[each])]);
+          // An import would overwrite the account of somebody who already has this ID.
+          const trial = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
+          const report = trial.added ? await ask('/v1/users:import', { verb: 'POST', body }) : trial;
+          if (!report.new_accounts?.length) {
+            desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
+            return;
+          }
+          if (values.role !== 'STUDENT') {
+            const user = encodeURIComponent(`student:${values.student_id}`);
+            await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
+          }
+          close();
+          imported(report);
+        },
+      },
+    ),
+  );
 
 /** @param {{new_accounts?: NewAccount[]}} report */
 function imported(report) {

@@ -12,7 +12,13 @@ import { box, field, form, reason, select } from '../parts.js';
 import { jobOf, mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
 import {
-  checkIn, isFarAhead, isOpen, openReservation, roomAnswer, span, standing,
+  checkIn,
+  isFarAhead,
+  isOpen,
+  openReservation,
+  roomAnswer,
+  span,
+  standing,
 } from '../reservations/reservation.js';
 import { loading, reload } from '../view-state.js';
 
@@ -35,38 +41,74 @@ export function openPerson(user, foundBy) {
   /** @type {User[]} */
   let programs = [];
   const isAdministrator = mayChange(user);
-  open(() => form(user.name ?? '', html`
-    <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${user.group
-      ? ` · ${user.group}` : ''}</p>
+  open(() =>
+    form(
+      user.name ?? '',
+      html`
+    <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${
+      user.group ? ` · ${user.group}` : ''
+    }</p>
     ${foundBy ? html`<p><b>${foundBy}</b></p>` : nothing}
     ${standingOf(user)}
     ${user.email_bounce_time ? bounced(user, isAdministrator) : nothing}
     <h3>${say('staff.seats-of')}</h3>
-    ${reservations === undefined ? (desk.problem ? nothing : loading())
-      : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
+    ${
+      reservations === undefined
+        ? desk.problem
+          ? nothing
+          : loading()
+        : reservations.length
+          ? html`<ul class="seats-of">${reservations.map(
+              (each) => html`<li>
         <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
         <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}
           ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}
         ${roomAnswer(each)}</small></span>
-        ${isOpen(each) ? html`${(each.status === 'CONFIRMED' && !isFarAhead(each)) || each.away ? html`
+        ${
+          isOpen(each)
+            ? html`${
+                (each.status === 'CONFIRMED' && !isFarAhead(each)) || each.away
+                  ? html`
           <button type="button" data-check-in aria-describedby="seat-${each.id} when-${each.id}"
-            @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
-            ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
+            @click=${async () => {
+              await checkIn(each);
+              if (!desk.problem) {
+                close();
+              }
+            }}>
+            ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`
+                  : nothing
+              }
           <button type="button" class="quiet" aria-describedby="seat-${each.id} when-${each.id}"
             @click=${() => (each.user_id === user.id ? openReservation(each) : openMeeting(each))}>
             ${say('staff.change')}</button>`
-          : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}
+            : nothing
+        }</li>`,
+            )}</ul>`
+          : html`<p class="small">${say('staff.no-seats-of')}</p>`
+    }
     ${lentLists(lent)}
     ${programs.length ? issuedKeys(user, programs) : nothing}`,
-  undefined, html`
+      undefined,
+      html`
     <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
-    ${isAdministrator ? html`
+    ${
+      isAdministrator
+        ? html`
       <button type="button" @click=${() => edit(user)}>${say('staff.edit')}</button>
       <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>
-      <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>` : nothing}`));
-  glance(async () => { lent = await loadLent(user); });
+      <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>`
+        : nothing
+    }`,
+    ),
+  );
+  glance(async () => {
+    lent = await loadLent(user);
+  });
   if (may('administer')) {
-    glance(async () => { programs = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${programsMax}`)).users; });
+    glance(async () => {
+      programs = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${programsMax}`)).users;
+    });
   }
   look(async () => {
     reservations = await reservationsOf(user);
@@ -83,8 +125,10 @@ export function openPerson(user, foundBy) {
  * @returns {Promise<Reservation[]>}
  */
 async function reservationsOf({ id }) {
-  const [own, invited] = await Promise.all(
-    [ask(`/v1/users/${id}/reservations?page_size=${shownMax}`), ask(`/v1/users/${id}/invitations`)]);
+  const [own, invited] = await Promise.all([
+    ask(`/v1/users/${id}/reservations?page_size=${shownMax}`),
+    ask(`/v1/users/${id}/invitations`),
+  ]);
   const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
   return [...own.reservations, ...invited.reservations.filter(isConfirmed).slice(0, shownMax)];
 }
@@ -102,36 +146,61 @@ const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/
  */
 const issuedKeys = (issuer, programs) => html`
   <h3>${say('staff.issued-keys')}</h3>
-  <ul class="seats-of issued-keys">${programs.map((each) => html`<li>
+  <ul class="seats-of issued-keys">${programs.map(
+    (each) => html`<li>
     <span class="grow"><b>${each.name}</b> ${jobOf(each)}<br><small>${say('staff.key-until', {
-      day: fullDate(new Date(Math.max(...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id)
-        .map((key) => Date.parse(key.expire_time))))),
+      day: fullDate(
+        new Date(
+          Math.max(
+            ...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id).map((key) => Date.parse(key.expire_time)),
+          ),
+        ),
+      ),
     })}</small></span>
-    ${mayChange(each) ? html`<button type="button" class="quiet" @click=${() => revokeKeys(each)}>
-      ${say('staff.revoke-keys')}</button>` : nothing}</li>`)}</ul>`;
+    ${
+      mayChange(each)
+        ? html`<button type="button" class="quiet" @click=${() => revokeKeys(each)}>
+      ${say('staff.revoke-keys')}</button>`
+        : nothing
+    }</li>`,
+  )}</ul>`;
 
 /** @param {User} program */
-const revokeKeys = (program) => open(() => form(say('staff.revoke-keys'), html`
-  <p>${say('staff.revoke-keys-what', { name: program.name ?? '' })}</p>`, {
-  text: say('staff.revoke-keys'),
-  said: say('staff.said-revoked', { name: program.name ?? '' }),
-  send: async () => {
-    await post(program, 'signOut');
-    close();
-  },
-}));
+const revokeKeys = (program) =>
+  open(() =>
+    form(
+      say('staff.revoke-keys'),
+      html`
+  <p>${say('staff.revoke-keys-what', { name: program.name ?? '' })}</p>`,
+      {
+        text: say('staff.revoke-keys'),
+        said: say('staff.said-revoked', { name: program.name ?? '' }),
+        send: async () => {
+          await post(program, 'signOut');
+          close();
+        },
+      },
+    ),
+  );
 
 /** @param {User} user */
-const removeSecondFactor = (user) => open(() => form(say('staff.remove-factor'), html`
-  <p>${say('staff.remove-factor-what', { name: user.name ?? '' })}</p>`, {
-  text: say('staff.remove-factor'),
-  said: say('staff.said-changed', { name: user.name ?? '' }),
-  send: async () => {
-    await post(user, 'removeSecondFactor');
-    close();
-    reload();
-  },
-}));
+const removeSecondFactor = (user) =>
+  open(() =>
+    form(
+      say('staff.remove-factor'),
+      html`
+  <p>${say('staff.remove-factor-what', { name: user.name ?? '' })}</p>`,
+      {
+        text: say('staff.remove-factor'),
+        said: say('staff.said-changed', { name: user.name ?? '' }),
+        send: async () => {
+          await post(user, 'removeSecondFactor');
+          close();
+          reload();
+        },
+      },
+    ),
+  );
 
 /** @param {User} user */
 const localSuspensions = (user) => user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()) ?? [];
@@ -141,33 +210,51 @@ function standingOf(user) {
   const missed = user.no_show_times?.length ?? 0;
   return html`
     ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
-    ${user.paused_until_time ? html`<p class="alert">${say('staff.is-paused',
-      { day: day(time(user.paused_until_time)) })}</p>` : nothing}
-    ${localSuspensions(user).map((each) => html`<p class="alert">${say('staff.is-paused-here',
-      { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })}</p>`)}
+    ${
+      user.paused_until_time
+        ? html`<p class="alert">${say('staff.is-paused', { day: day(time(user.paused_until_time)) })}</p>`
+        : nothing
+    }
+    ${localSuspensions(user).map(
+      (each) =>
+        html`<p class="alert">${say('staff.is-paused-here', {
+          place: each.area || (each.branch ?? ''),
+          day: day(time(each.end_time)),
+        })}</p>`,
+    )}
     ${missed ? html`<p class="small">${count('staff.missed', missed)}</p>` : nothing}`;
 }
 
 /** @param {User} user @param {boolean} mayResume */
 const bounced = (user, mayResume) => html`
   <p class="alert">${say('staff.bounced', { email: user.email ?? '', day: day(time(user.email_bounce_time)) })}</p>
-  ${mayResume ? html`
-    <p><button type="button" @click=${() => resumeMail(user)}>${say('staff.resume-mail')}</button></p>` : nothing}`;
+  ${
+    mayResume
+      ? html`
+    <p><button type="button" @click=${() => resumeMail(user)}>${say('staff.resume-mail')}</button></p>`
+      : nothing
+  }`;
 
 /** @param {User} user */
-const resumeMail = (user) => attempt(async () => {
-  await post(user, 'resumeMail');
-  close();
-  reload();
-}, say('staff.said-resumed', { email: user.email ?? '' }));
+const resumeMail = (user) =>
+  attempt(
+    async () => {
+      await post(user, 'resumeMail');
+      close();
+      reload();
+    },
+    say('staff.said-resumed', { email: user.email ?? '' }),
+  );
 
 /**
  * Returns the language options. They include the user's current language, which may be unsupported if it was imported.
  * @param {string} [known]
  */
-const languageChoices = (known = '') => [{ id: '', text: say('staff.language-unknown') },
+const languageChoices = (known = '') => [
+  { id: '', text: say('staff.language-unknown') },
   ...Object.entries(languages).map(([tag, text]) => ({ id: tag.toLowerCase(), text })),
-  ...known && languageName(known) === known ? [{ id: known, text: known }] : []];
+  ...(known && languageName(known) === known ? [{ id: known, text: known }] : []),
+];
 
 /** @param {string | undefined} before @param {string} now */
 const changed = (before, now) => (now === (before ?? '') ? undefined : now);
@@ -176,7 +263,10 @@ const changed = (before, now) => (now === (before ?? '') ? undefined : now);
 function edit(user) {
   const roles = roleFields(user);
   const isOwn = user.id === desk.user?.id; // users can't change their own role
-  open(() => form(say('staff.edit-person'), html`
+  open(() =>
+    form(
+      say('staff.edit-person'),
+      html`
     ${field(say('staff.name'), 'name', user.name, { isNeeded: true, focus: true })}
     <div class="pair">${field(say('staff.id'), 'student_id', user.student_id, { isNeeded: true, max: 64 })}
       ${field(say('staff.card'), 'card', user.card, { max: 64 })}</div>
@@ -185,62 +275,98 @@ function edit(user) {
       ${select(say('staff.message-language'), 'language', languageChoices(user.language), user.language)}</div>
     ${isOwn ? nothing : roles.view()}
     ${box(say('staff.block'), 'blocked', user.blocked)}
-    ${user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
-      ? box(say('staff.forgive'), 'forgive') : nothing}
+    ${
+      user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
+        ? box(say('staff.forgive'), 'forgive')
+        : nothing
+    }
     ${user.linked_services?.length ? box(say('staff.unlink'), 'unlink') : nothing}
-    ${reason(say('staff.for-the-log'))}`, {
-    text: say('staff.save'),
-    said: say('staff.said-changed', { name: user.name ?? '' }),
-    send: async (values) => {
-      const body = {
-        name: values.name, student_id: values.student_id, card: values.card, group: values.group,
-        // Send these only if changed: older nodes lack them, so during an upgrade only a new value is refused.
-        email: changed(user.email, values.email), language: changed(user.language, values.language),
-        ...isOwn ? {} : roles.changes(values),
-        blocked: Boolean(values.blocked), forgive_no_shows: Boolean(values.forgive),
-        unlink: Boolean(values.unlink) || undefined, reason: values.reason,
-      };
-      await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
-      close();
-      reload();
-    },
-  }, html`
-    <button type="button" @click=${() => attempt(async () => { await post(user, 'signOut'); },
-      say('staff.said-signed-out', { name: user.name ?? '' }))}>${say('staff.sign-out-user')}</button>
-    ${user.second_factor && !isOwn && may('operate') ? html`
-      <button type="button" @click=${() => removeSecondFactor(user)}>${say('staff.remove-factor')}</button>` : nothing}
-    <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`));
+    ${reason(say('staff.for-the-log'))}`,
+      {
+        text: say('staff.save'),
+        said: say('staff.said-changed', { name: user.name ?? '' }),
+        send: async (values) => {
+          const body = {
+            name: values.name,
+            student_id: values.student_id,
+            card: values.card,
+            group: values.group,
+            // Send these only if changed: older nodes lack them, so during an upgrade only a new value is refused.
+            email: changed(user.email, values.email),
+            language: changed(user.language, values.language),
+            ...(isOwn ? {} : roles.changes(values)),
+            blocked: Boolean(values.blocked),
+            forgive_no_shows: Boolean(values.forgive),
+            unlink: Boolean(values.unlink) || undefined,
+            reason: values.reason,
+          };
+          await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
+          close();
+          reload();
+        },
+      },
+      html`
+    <button type="button" @click=${() =>
+      attempt(
+        async () => {
+          await post(user, 'signOut');
+        },
+        say('staff.said-signed-out', { name: user.name ?? '' }),
+      )}>${say('staff.sign-out-user')}</button>
+    ${
+      user.second_factor && !isOwn && may('operate')
+        ? html`
+      <button type="button" @click=${() => removeSecondFactor(user)}>${say('staff.remove-factor')}</button>`
+        : nothing
+    }
+    <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`,
+    ),
+  );
 }
 
 /**
  * Downloads a user's personal data for a subject access request.
  * @param {User} user
  */
-const saveStored = (user) => attempt(async () => {
-  const data = await personalData(user.id ?? 0);
-  saveData(data);
-  if (data.incomplete?.length) {
-    desk.problem = say('staff.data-incomplete');
-  }
-});
+const saveStored = (user) =>
+  attempt(async () => {
+    const data = await personalData(user.id ?? 0);
+    saveData(data);
+    if (data.incomplete?.length) {
+      desk.problem = say('staff.data-incomplete');
+    }
+  });
 
 /** @param {User} user */
-const code = (user) => attempt(async () => {
-  const made = await post(user, 'createCode');
-  open(() => form(say('staff.code'), html`
+const code = (user) =>
+  attempt(async () => {
+    const made = await post(user, 'createCode');
+    open(() =>
+      form(
+        say('staff.code'),
+        html`
     <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(made.expire_time)) })}</p>
-    ${copyable(made.code, 'code')}`));
-});
+    ${copyable(made.code, 'code')}`,
+      ),
+    );
+  });
 
 /** @param {User} user */
-const erase = (user) => open(() => form(say('staff.erase'), html`
+const erase = (user) =>
+  open(() =>
+    form(
+      say('staff.erase'),
+      html`
   <p>${say('staff.erase-what', { name: user.name ?? '' })}</p>
-  ${reason(say('staff.for-the-log'))}`, {
-  text: say('staff.erase-now'),
-  said: say('staff.said-erased'),
-  send: async (values) => {
-    await post(user, 'erase', { reason: values.reason });
-    close();
-    reload();
-  },
-}));
+  ${reason(say('staff.for-the-log'))}`,
+      {
+        text: say('staff.erase-now'),
+        said: say('staff.said-erased'),
+        send: async (values) => {
+          await post(user, 'erase', { reason: values.reason });
+          close();
+          reload();
+        },
+      },
+    ),
+  );

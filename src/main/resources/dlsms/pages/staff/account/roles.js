@@ -12,8 +12,12 @@ const inBranches = ['DESK', 'ANALYST', 'MANAGER'];
 const inLibrary = [...inBranches, 'ADMINISTRATOR'];
 
 /** @param {Partial<User>} user */
-const roleOf = (user) => /** @type {Role} */ (user.role && user.role !== 'STUDENT' ? user.role
-  : user.staff_role ?? (user.staff_branches?.length ? 'MANAGER' : 'STUDENT'));
+const roleOf = (user) =>
+  /** @type {Role} */ (
+    user.role && user.role !== 'STUDENT'
+      ? user.role
+      : (user.staff_role ?? (user.staff_branches?.length ? 'MANAGER' : 'STUDENT'))
+  );
 
 /** @param {string} role */
 const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));
@@ -40,18 +44,41 @@ export function roleFields(user = {}) {
   let role = /** @type {string} */ (roleOf(user));
   let isEverywhere = Boolean(user.staff_of_all_branches) && inBranches.includes(role);
   const ids = desk.branches.map((each) => each.id ?? '');
-  const choices = ['STUDENT', ...inLibrary, ...may('full') ? ['OPERATOR', 'STAFF'] : []];
+  const choices = ['STUDENT', ...inLibrary, ...(may('full') ? ['OPERATOR', 'STAFF'] : [])];
   const branches = () => html`<fieldset><legend>${say('staff.staff-of')}</legend>
-    ${box(say('staff.all-libraries'), 'all-branches', isEverywhere, () => { isEverywhere = !isEverywhere; show(); })}
-    ${isEverywhere ? nothing : desk.branches.map((each, at) => box(each.name || ids[at], `branch-${at}`,
-      user.staff_branches?.length ? user.staff_branches.includes(ids[at]) : ids[at] === desk.branch))}</fieldset>`;
+    ${box(say('staff.all-libraries'), 'all-branches', isEverywhere, () => {
+      isEverywhere = !isEverywhere;
+      show();
+    })}
+    ${
+      isEverywhere
+        ? nothing
+        : desk.branches.map((each, at) =>
+            box(
+              each.name || ids[at],
+              `branch-${at}`,
+              user.staff_branches?.length ? user.staff_branches.includes(ids[at]) : ids[at] === desk.branch,
+            ),
+          )
+    }</fieldset>`;
   return {
     view: () => html`
-      ${select(say('staff.role'), 'role', choices.map((id) => ({ id, text: roleName(id) })), role,
-        (event) => { role = value(event); show(); })}
+      ${select(
+        say('staff.role'),
+        'role',
+        choices.map((id) => ({ id, text: roleName(id) })),
+        role,
+        (event) => {
+          role = value(event);
+          show();
+        },
+      )}
       <p class="small">${say(/** @type {'staff.may-desk'} */ (`staff.may-${role.toLowerCase()}`))}</p>
-      ${user.role === 'STUDENT' && ['OPERATOR', 'STAFF'].includes(role)
-        ? html`<p class="small">${say('staff.promotion-ends')}</p>` : nothing}
+      ${
+        user.role === 'STUDENT' && ['OPERATOR', 'STAFF'].includes(role)
+          ? html`<p class="small">${say('staff.promotion-ends')}</p>`
+          : nothing
+      }
       ${inBranches.includes(role) ? branches() : nothing}`,
     /** @param {Record<string, string>} values */
     changes: (values) => ({

@@ -38,7 +38,7 @@ export function signIn(enter) {
       ${ways?.needs_first_account && ways.passwords ? firstAccount(ways) : nothing}
       ${problem()}
       ${ways?.university ? universityLinks(ways) : nothing}
-      ${needsLink() ? linkForm(submit) : ways?.passwords ? reset?.() ?? withPassword(ways, submit, enter) : nothing}
+      ${needsLink() ? linkForm(submit) : ways?.passwords ? (reset?.() ?? withPassword(ways, submit, enter)) : nothing}
       ${links()}</main>`;
 }
 
@@ -54,11 +54,19 @@ const withPassword = (ways, submit, enter) => html`
   <button class="quiet forgot" @click=${() => forgot(ways, enter)}>${say('enter.forgot')}</button>`;
 
 /** @param {SignInWays} ways @param {Enter} enter */
-const forgot = (ways, enter) => attempt(async () => {
-  reset = await passwordReset({
-    ways, idLabel: say('staff.id'), isForStaff: true, attempt, enter, leave: () => { reset = undefined; },
+const forgot = (ways, enter) =>
+  attempt(async () => {
+    reset = await passwordReset({
+      ways,
+      idLabel: say('staff.id'),
+      isForStaff: true,
+      attempt,
+      enter,
+      leave: () => {
+        reset = undefined;
+      },
+    });
   });
-});
 
 /** @param {SignInWays} ways */
 function firstAccount(ways) {

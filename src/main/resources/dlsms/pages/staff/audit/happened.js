@@ -21,21 +21,49 @@ import { weekdayName, weekdays } from '../weekdays.js';
 
 /** Maps each record type to a field that distinguishes it from the types listed after it. */
 export const kinds = {
-  DrawEntry: 'preferences', DrawResult: 'without_seat', OwnTexts: 'text_count',
-  User: 'staff', Seat: 'has_power', Reservation: 'starts_at', WaitlistEntry: 'desired_at',
-  BookingRules: 'minutes_max', OpeningHours: 'week', PlaceDetails: 'contact',
-  LoanPlace: 'out_of_order', Allocation: 'apply_until_at', Loan: 'key_state', Application: 'left_because',
+  DrawEntry: 'preferences',
+  DrawResult: 'without_seat',
+  OwnTexts: 'text_count',
+  User: 'staff',
+  Seat: 'has_power',
+  Reservation: 'starts_at',
+  WaitlistEntry: 'desired_at',
+  BookingRules: 'minutes_max',
+  OpeningHours: 'week',
+  PlaceDetails: 'contact',
+  LoanPlace: 'out_of_order',
+  Allocation: 'apply_until_at',
+  Loan: 'key_state',
+  Application: 'left_because',
 };
 
 /** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
-  'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason', 'more_closures',
-  'other_names', 'report', 'reported_until', 'keys', 'descriptions',
+  'id',
+  'created_at',
+  'branch',
+  'plan_y',
+  'lent',
+  'closed_from',
+  'closed_until',
+  'closed_reason',
+  'more_closures',
+  'other_names',
+  'report',
+  'reported_until',
+  'keys',
+  'descriptions',
 ];
 
 /** The events whose changed fields are listed. */
 const listing = [
-  'UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'PictureSet', 'OpeningHoursSet', 'TermsSet',
+  'UserChanged',
+  'MessagesChosen',
+  'SeatChanged',
+  'PlaceChanged',
+  'PictureSet',
+  'OpeningHoursSet',
+  'TermsSet',
 ];
 
 /** The fields whose values are not human-readable. The page only says that they changed. */
@@ -56,8 +84,8 @@ const cases = {
   KeyPassedOn: (after) => after.key_state !== 'OUT' && 'old',
   LoanPlaceChanged: (after) => !after.out_of_order && 'repaired',
   AllocationChanged: (after) => after.last_change?.startsWith('PUT_BACK') && 'back',
-  ApplicationLeft: (after) => !['DECLINED', 'GAVE_BACK', 'GAVE_BACK_AT_DESK'].includes(after.left_because)
-    && after.left_because,
+  ApplicationLeft: (after) =>
+    !['DECLINED', 'GAVE_BACK', 'GAVE_BACK_AT_DESK'].includes(after.left_because) && after.left_because,
   PictureSet: (after) => 'has_power' in after && 'seat',
   KeyGiven: (after) => after.is_code && 'code',
   KeyReturned: (after) => after.is_code && 'code',
@@ -75,7 +103,7 @@ function optional(key, values) {
 
 /** @param {Partial<Schemas['NamedPerson']>} person */
 export const personName = ({ id = 0, name, student_id: studentId, erased }) =>
-  (erased ? say(id ? 'did.erased-person' : 'staff.imported-nameless', { id }) : name || studentId || '');
+  erased ? say(id ? 'did.erased-person' : 'staff.imported-nameless', { id }) : name || studentId || '';
 
 /** @param {Entry} entry */
 function actorName({ actor = '', actor_id: id = 0 }) {
@@ -139,14 +167,19 @@ function sentenceFor(event, before, after) {
  * @param {Row} row
  * @returns {string[][]}
  */
-const closures = (row) => (row.closed_from ? [
-  [row.closed_from, row.closed_until],
-  ...[...(row.more_closures ?? '').matchAll(/^(\S+Z)\/(\S+Z) /gm)].map((line) => line.slice(1)),
-] : []);
+const closures = (row) =>
+  row.closed_from
+    ? [
+        [row.closed_from, row.closed_until],
+        ...[...(row.more_closures ?? '').matchAll(/^(\S+Z)\/(\S+Z) /gm)].map((line) => line.slice(1)),
+      ]
+    : [];
 
 /** @param {Row} before @param {Row} after */
-const addedClosure = (before, after) => closures(after)
-  .find((each) => !closures(before).some((old) => old.every((at, i) => Date.parse(at) === Date.parse(each[i]))));
+const addedClosure = (before, after) =>
+  closures(after).find(
+    (each) => !closures(before).some((old) => old.every((at, i) => Date.parse(at) === Date.parse(each[i]))),
+  );
 
 /** @param {Entry} entry @param {Row} row @param {PlaceName} placeName @returns {Record<string, string>} */
 function valuesOf(entry, row, placeName) {
@@ -176,7 +209,7 @@ function valuesOf(entry, row, placeName) {
 
 /** @param {Entry} entry @param {Row} row */
 function loanValues(entry, row) {
-  const { area, label } = 'out_of_order' in row ? row : entry.loan_place ?? {};
+  const { area, label } = 'out_of_order' in row ? row : (entry.loan_place ?? {});
   return {
     lent: label ? `${area} / ${label}` : say('did.removed-place'),
     title: entry.allocation_title ?? '',
@@ -197,7 +230,11 @@ function valueInWords(name, value, areaName) {
   /** @type {Record<string, () => string>} */
   const special = {
     area: () => areaName(value),
-    features: () => value.split(',').map((/** @type {string} */ each) => optional(`staff.has-${each}`)).join(', '),
+    features: () =>
+      value
+        .split(',')
+        .map((/** @type {string} */ each) => optional(`staff.has-${each}`))
+        .join(', '),
     language: () => languageName(value),
     default_language: () => languageName(value),
     page_language: () => languageName(value),
@@ -217,13 +254,17 @@ function valueInWords(name, value, areaName) {
  * @param {string | null} after
  */
 function daysChanged(before, after) {
-  const [old, now] = [before, after].map((text) => new Map((text ? text.split(', ') : [])
-    .map((day) => [day.split(' ')[0], day.slice(day.indexOf(' ') + 1)])));
-  return [...new Set([...now.keys(), ...old.keys()])].filter((day) => old.get(day) !== now.get(day)).map((day) => {
-    const weekday = weekdays.indexOf(/** @type {'MONDAY'} */ (day));
-    const hours = now.get(day)?.replace('closed', say('did.closed')).replace(/-/g, '–') ?? say('did.as-usual');
-    return say('did.value', { name: weekday < 0 ? calendarDay(day) : weekdayName(weekday), value: hours });
-  });
+  const [old, now] = [before, after].map(
+    (text) =>
+      new Map((text ? text.split(', ') : []).map((day) => [day.split(' ')[0], day.slice(day.indexOf(' ') + 1)])),
+  );
+  return [...new Set([...now.keys(), ...old.keys()])]
+    .filter((day) => old.get(day) !== now.get(day))
+    .map((day) => {
+      const weekday = weekdays.indexOf(/** @type {'MONDAY'} */ (day));
+      const hours = now.get(day)?.replace('closed', say('did.closed')).replace(/-/g, '–') ?? say('did.as-usual');
+      return say('did.value', { name: weekday < 0 ? calendarDay(day) : weekdayName(weekday), value: hours });
+    });
 }
 
 /** @param {Row} before @param {Row} after @param {string[]} said @param {PlaceName} placeName */
@@ -234,10 +275,11 @@ function fieldsChanged(before, after, said, placeName) {
     valueInWords(name, row[name], (area) => placeName(branch, area));
   return Object.keys({ ...before, ...after })
     .filter((name) => !unlisted.includes(name) && !said.includes(name) && (name !== 'area' || 'has_power' in after))
-    .filter((name) => isNew(name) || name === 'plan_x' && isNew('plan_y'))
+    .filter((name) => isNew(name) || (name === 'plan_x' && isNew('plan_y')))
     .flatMap((name) => {
       const [, translated, tag] = name.match(/^(name|description)_(.+)/) ?? [];
-      const title = tag ? optional(`field.${translated}-in`, { language: languageName(tag) })
+      const title = tag
+        ? optional(`field.${translated}-in`, { language: languageName(tag) })
         : optional(`field.${name}`);
       if (name === 'picture') {
         const value = say(!before.picture ? 'did.added' : after.picture ? 'did.replaced' : 'did.removed');
@@ -246,8 +288,8 @@ function fieldsChanged(before, after, said, placeName) {
       if (name === 'week' || name === 'special_days') {
         return daysChanged(before[name], after[name]);
       }
-      const hasOld = before[name] && typeof before[name] !== 'boolean'
-        && !['terms_text', 'terms_translations'].includes(name);
+      const hasOld =
+        before[name] && typeof before[name] !== 'boolean' && !['terms_text', 'terms_translations'].includes(name);
       const from = hasOld ? `${inWords(name, before)} → ` : '';
       const value = opaque.includes(name) ? say('did.changed') : from + inWords(name, after);
       return title ? [say('did.value', { name: title, value })] : [];
@@ -257,18 +299,23 @@ function fieldsChanged(before, after, said, placeName) {
 /** @param {Row} before @param {Row} after */
 function rulesChanged(before, after) {
   const row = { ...before, ...after };
-  const inWords = (/** @type {string} */ name, /** @type {any} */ value) => say('rules.with-value', {
-    rule: ruleLabel(name),
-    value: catalogue[name].kind === 'time' ? new Date(value * 60_000).toISOString().slice(11, 16)
-      : valueText(name, value),
-  });
+  const inWords = (/** @type {string} */ name, /** @type {any} */ value) =>
+    say('rules.with-value', {
+      rule: ruleLabel(name),
+      value:
+        catalogue[name].kind === 'time' ? new Date(value * 60_000).toISOString().slice(11, 16) : valueText(name, value),
+    });
   return [
     row.user_group && say('staff.group-named', { group: row.user_group }),
     row.first_day && `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}`,
     row.weekdays && weekdayList(row.weekdays.split(', ')),
-    ...ruleNames.filter((name) => (before[name] ?? null) !== (after[name] ?? null)).map((name) =>
-      ((after[name] ?? null) === null ? say('did.rule-removed', { rule: inWords(name, before[name]) })
-        : inWords(name, after[name]))),
+    ...ruleNames
+      .filter((name) => (before[name] ?? null) !== (after[name] ?? null))
+      .map((name) =>
+        (after[name] ?? null) === null
+          ? say('did.rule-removed', { rule: inWords(name, before[name]) })
+          : inWords(name, after[name]),
+      ),
     after.explanation !== before.explanation && after.explanation,
   ];
 }
@@ -281,8 +328,10 @@ function rulesChanged(before, after) {
 function parseRow(json) {
   const row = JSON.parse(json || '{}');
   const names = Object.entries(JSON.parse(row.other_names ?? '{}')).map(([tag, name]) => [`name_${tag}`, name]);
-  const descriptions = [...(row.descriptions ?? '').matchAll(/^([\w-]+): (.*)/gm)]
-    .map(([, tag, text]) => [`description_${tag}`, text]);
+  const descriptions = [...(row.descriptions ?? '').matchAll(/^([\w-]+): (.*)/gm)].map(([, tag, text]) => [
+    `description_${tag}`,
+    text,
+  ]);
   return { ...row, ...Object.fromEntries([...names, ...descriptions]) };
 }
 
@@ -295,16 +344,24 @@ export function tell(entry, placeName) {
   const values = valuesOf(entry, closure ? { ...row, starts_at: closure[0], ends_at: closure[1] } : row, placeName);
   const isRetimed = event === 'Moved' && entry.previous_seat && entry.previous_seat.id === entry.seat?.id;
   const [name, ...said] = isRetimed ? ['Retimed'] : sentenceFor(event, before, after);
-  const isByOther = entry.actor_id ? entry.actor_id !== entry.person?.id
+  const isByOther = entry.actor_id
+    ? entry.actor_id !== entry.person?.id
     : !['system', 'anonymous', ''].includes(entry.actor ?? '');
   const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];
   // Fall back to generic sentences, because a newer server may send events that this page doesn't know.
-  const sentence = (isByOther && optional(`did.${name}-by`)) || optional(`did.${name}`)
-    || optional(`did.some-${kind}`) || say('did.something');
+  const sentence =
+    (isByOther && optional(`did.${name}-by`))
+    || optional(`did.${name}`)
+    || optional(`did.some-${kind}`)
+    || say('did.something');
   const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;
-  const parts = whole.split(/\{\{(\w+)\}\}/).map((text, at) => (at % 2
-    ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: names.includes(text) }
-    : { text, isName: false }));
+  const parts = whole
+    .split(/\{\{(\w+)\}\}/)
+    .map((text, at) =>
+      at % 2
+        ? { text: text === 'reason' ? (entry.reason ?? '') : values[text], isName: names.includes(text) }
+        : { text, isName: false },
+    );
   const details = [
     ...(listing.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
     ...(event === 'BookingRulesSet' ? rulesChanged(before, after) : []),
@@ -313,7 +370,10 @@ export function tell(entry, placeName) {
     event.startsWith('Key') && row.key_name && say('did.key', { key: row.key_name }),
     isByOther && !sentence.includes('{actor}') && say('did.set-off-by', { actor: values.actor }),
   ];
-  const where = entry.seat ? placeName(entry.seat.branch ?? '', entry.seat.area)
-    : entry.loan_place ? placeName(entry.loan_place.branch ?? '') : '';
+  const where = entry.seat
+    ? placeName(entry.seat.branch ?? '', entry.seat.area)
+    : entry.loan_place
+      ? placeName(entry.loan_place.branch ?? '')
+      : '';
   return { parts, where, details: details.filter(Boolean) };
 }

@@ -58,17 +58,25 @@ const state = {
 };
 
 /** @type {import('./happened.js').PlaceName} */
-const placeName = (branch, area) => [
-  area && (state.areas.get(branch)?.find((each) => each.id === area)?.name ?? area),
-  desk.branches.find((each) => each.id === branch)?.name ?? branch,
-].filter(Boolean).join(' · ');
+const placeName = (branch, area) =>
+  [
+    area && (state.areas.get(branch)?.find((each) => each.id === area)?.name ?? area),
+    desk.branches.find((each) => each.id === branch)?.name ?? branch,
+  ]
+    .filter(Boolean)
+    .join(' · ');
 
 /** @param {Entry[]} entries */
 function loadAreas(entries) {
-  const named = new Set(entries
-    .map((each) => each.seat?.branch ?? JSON.parse(each.after || each.before || '{}').branch));
-  return Promise.all(desk.branches.map(({ id = '' }) => id).filter((id) => named.has(id) && !state.areas.has(id))
-    .map(async (id) => state.areas.set(id, (await ask(`${path(id)}/areas`)).areas)));
+  const named = new Set(
+    entries.map((each) => each.seat?.branch ?? JSON.parse(each.after || each.before || '{}').branch),
+  );
+  return Promise.all(
+    desk.branches
+      .map(({ id = '' }) => id)
+      .filter((id) => named.has(id) && !state.areas.has(id))
+      .map(async (id) => state.areas.set(id, (await ask(`${path(id)}/areas`)).areas)),
+  );
 }
 
 /**
@@ -76,8 +84,13 @@ function loadAreas(entries) {
  * @param {Entry} one
  * @param {Entry} [other]
  */
-const isSameMove = (one, other) => Boolean(one.previous_seat) && one.index === other?.index && Boolean(one.before)
-  && !other?.before && one.previous_seat?.id === other?.previous_seat?.id && one.person?.id === other?.person?.id;
+const isSameMove = (one, other) =>
+  Boolean(one.previous_seat)
+  && one.index === other?.index
+  && Boolean(one.before)
+  && !other?.before
+  && one.previous_seat?.id === other?.previous_seat?.id
+  && one.person?.id === other?.person?.id;
 
 /** @param {Line[]} shown the lines already shown, to which the next page is appended */
 async function read(shown) {
@@ -98,19 +111,26 @@ async function read(shown) {
 async function peopleCalled(typed) {
   const found = await findPeople(typed);
   const exact = found.filter((each) => [each.student_id, each.card].some((id) => plain(id ?? '') === plain(typed)));
-  return (exact.length ? exact : found)
-    .map((each) => ({ id: each.id ?? 0, text: `${each.name} (${each.student_id})` }));
+  return (exact.length ? exact : found).map((each) => ({
+    id: each.id ?? 0,
+    text: `${each.name} (${each.student_id})`,
+  }));
 }
 
 /** @param {string} typed @returns {Choice[]} */
-const seatsCalled = (typed) => seats().filter((seat) => plain(seatName(seat)) === plain(typed))
-  .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
+const seatsCalled = (typed) =>
+  seats()
+    .filter((seat) => plain(seatName(seat)) === plain(typed))
+    .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
 /** Runs the search, unless the entered user or seat is unknown or ambiguous. */
 async function search() {
   const { typed, chosen } = state;
   Object.assign(state, { choices: undefined, hint: '', search: new URLSearchParams() });
-  for (const [of, text] of /** @type {const} */ ([['user', typed.who], ['seat_id', typed.seat]])) {
+  for (const [of, text] of /** @type {const} */ ([
+    ['user', typed.who],
+    ['seat_id', typed.seat],
+  ])) {
     if (text && !chosen[of]) {
       const all = of === 'user' ? await peopleCalled(text) : seatsCalled(text);
       if (all.length !== 1) {
@@ -122,15 +142,19 @@ async function search() {
     }
   }
   const end = typed.last || typed.first ? moment(typed.last || typed.first, '24:00') : undefined;
-  const start = typed.first ? moment(typed.first, '00:00')
+  const start = typed.first
+    ? moment(typed.first, '00:00')
     : new Date((end ?? libraryNow()).getTime() - usualDays * dayMillis);
   if (end && end <= start) {
     Object.assign(state, { lines: undefined, hint: say('log.days-reversed') });
     return;
   }
   state.search = new URLSearchParams({
-    page_size: String(pageSize), query: typed.query ?? '', user: String(chosen.user?.id ?? ''),
-    seat_id: String(chosen.seat_id?.id ?? 0), start_time: start.toISOString(),
+    page_size: String(pageSize),
+    query: typed.query ?? '',
+    user: String(chosen.user?.id ?? ''),
+    seat_id: String(chosen.seat_id?.id ?? 0),
+    start_time: start.toISOString(),
     end_time: (end ?? new Date(libraryNow().getTime() + dayMillis)).toISOString(),
   });
   await read([]);
@@ -145,9 +169,9 @@ function searchFor(typed) {
 const searchForm = () => html`
   <form class="card log-search" role="search" @reset=${() => load(() => searchFor({}))}
       @submit=${(/** @type {SubmitEvent} */ event) => {
-    const typed = fields(event);
-    return load(() => searchFor(typed));
-  }}>
+        const typed = fields(event);
+        return load(() => searchFor(typed));
+      }}>
     ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
     ${field(say('staff.seat'), 'seat', '', { max: labelCharsMax, hint: 'A5' })}
     ${field(say('staff.day'), 'first', '', { type: 'date' })}
@@ -162,21 +186,32 @@ function summary() {
   if (!lines) {
     return state.hint;
   }
-  const found = state.next ? say('log.newest', { count: lines.length })
-    : lines.length ? count('log.found', lines.length) : say('log.none');
-  const days = [typed.first, typed.last].filter(Boolean).map((each) => day(moment(each, '12:00'))).join(' – ');
-  const before = typed.last ? say('log.days-until', { count: usualDays, day: days })
+  const found = state.next
+    ? say('log.newest', { count: lines.length })
+    : lines.length
+      ? count('log.found', lines.length)
+      : say('log.none');
+  const days = [typed.first, typed.last]
+    .filter(Boolean)
+    .map((each) => day(moment(each, '12:00')))
+    .join(' – ');
+  const before = typed.last
+    ? say('log.days-until', { count: usualDays, day: days })
     : say('log.last-days', { count: usualDays });
   return [found, chosen.user?.text, chosen.seat_id?.text, typed.first ? days : before].filter(Boolean).join(' · ');
 }
 
 /** @param {{of: 'user' | 'seat_id', all: Choice[]}} choices */
-const choiceButtons = ({ of, all }) => html`<div class="tools log-choices">${all.map((each) => html`
-  <button @click=${() => attempt(() => {
-    state.chosen[of] = each;
-    document.getElementById('log-summary')?.focus(); // the focused button is about to disappear
-    return search();
-  })}>${each.text}</button>`)}</div>`;
+const choiceButtons = ({ of, all }) =>
+  html`<div class="tools log-choices">${all.map(
+    (each) => html`
+  <button @click=${() =>
+    attempt(() => {
+      state.chosen[of] = each;
+      document.getElementById('log-summary')?.focus(); // the focused button is about to disappear
+      return search();
+    })}>${each.text}</button>`,
+  )}</div>`;
 
 /** Maps each dot colour to its events. The colours are only a visual aid; the sentence has the same information. */
 const tones = {
@@ -199,11 +234,16 @@ function byDay(lines) {
   const days = new Map();
   for (const line of lines) {
     const key = date(time(line.entry.create_time));
-    days.set(key, days.get(key) ?? []).get(key)?.push(line);
+    days
+      .set(key, days.get(key) ?? [])
+      .get(key)
+      ?.push(line);
   }
-  return [...days.values()].map((those) => html`
+  return [...days.values()].map(
+    (those) => html`
     <section class="card happened"><h2>${day(time(those[0].entry.create_time))}</h2>
-      <ol>${those.map(row)}</ol></section>`);
+      <ol>${those.map(row)}</ol></section>`,
+  );
 }
 
 /** Caches the rendered lines, so that live seat updates don't rebuild them. */
@@ -215,16 +255,24 @@ function list(lines) {
   const isCut = state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
   return html`${drawn.days}
     ${isCut ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
-    ${!state.next ? nothing : lines.length < entriesMax
-      ? html`<p><button @click=${() => attempt(() => read(lines))}>${say('staff.more')}</button></p>`
-      : html`<p class="lead">${say('log.too-many')}</p>`}`;
+    ${
+      !state.next
+        ? nothing
+        : lines.length < entriesMax
+          ? html`<p><button @click=${() => attempt(() => read(lines))}>${say('staff.more')}</button></p>`
+          : html`<p class="lead">${say('log.too-many')}</p>`
+    }`;
 }
 
 const table = () => [
   [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')],
   ...(state.lines ?? []).map(({ entry, parts, where, details }) => [
-    date(time(entry.create_time)), timeOfDay(time(entry.create_time)), parts.map((each) => each.text).join(''),
-    [where, ...details].filter(Boolean).join(' · '), entry.index ?? '']),
+    date(time(entry.create_time)),
+    timeOfDay(time(entry.create_time)),
+    parts.map((each) => each.text).join(''),
+    [where, ...details].filter(Boolean).join(' · '),
+    entry.index ?? '',
+  ]),
 ];
 
 /** @type {import('../desk.js').Page} */
@@ -239,12 +287,15 @@ export const log = {
     Object.assign(state, { typed, lines: undefined, hint: '', areas: new Map() });
     load(() => searchFor(state.typed));
   },
-  view: () => (!may('administer') ? serverLog.view() : html`
+  view: () =>
+    !may('administer')
+      ? serverLog.view()
+      : html`
     <div class="title"><h1>${say('staff.log')}</h1>
       <button @click=${() => save('log.csv', table())}>${say('staff.save-codes')}</button>
       <button @click=${() => load(search)}>${say('staff.look-again')}</button></div>
     ${searchForm()}
     <p id="log-summary" role="status" tabindex="-1">${isLoaded() ? summary() : nothing}</p>
     ${state.choices?.all.length ? choiceButtons(state.choices) : nothing}
-    ${loaded(() => (state.lines ? list(state.lines) : nothing))}`),
+    ${loaded(() => (state.lines ? list(state.lines) : nothing))}`,
 };

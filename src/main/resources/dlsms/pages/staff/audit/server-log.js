@@ -31,8 +31,10 @@ async function read(size) {
 const refresh = (size = state.size) => look(() => read(size));
 
 /** @param {Entry[]} those */
-const table = (those) => [['index', 'time', 'text'],
-  ...those.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? ''])];
+const table = (those) => [
+  ['index', 'time', 'text'],
+  ...those.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
+];
 
 /** @type {import('../desk.js').Page} */
 export const serverLog = {
@@ -46,15 +48,26 @@ export const serverLog = {
         <button @click=${() => refresh()}>${say('staff.look-again')}</button></div>
       <p class="lead">${say('staff.log-how')}</p>
       <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
-        .value=${state.words} @input=${(/** @type {Event} */ event) => { state.words = value(event); show(); }}></p>
-      ${loaded(() => html`
+        .value=${state.words} @input=${(/** @type {Event} */ event) => {
+          state.words = value(event);
+          show();
+        }}></p>
+      ${loaded(
+        () => html`
         <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
           <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
             <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
-          <tbody>${found.map((each) => html`<tr>
+          <tbody>${found.map(
+            (each) => html`<tr>
             <td>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</td>
-            <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`)}</tbody></table></div>`)}
-      ${state.entries.length === few && state.size === few ? html`
-        <p><button @click=${() => refresh(many)}>${say('staff.more')}</button></p>` : nothing}`;
+            <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`,
+          )}</tbody></table></div>`,
+      )}
+      ${
+        state.entries.length === few && state.size === few
+          ? html`
+        <p><button @click=${() => refresh(many)}>${say('staff.more')}</button></p>`
+          : nothing
+      }`;
   },
 };

@@ -30,8 +30,10 @@ const covers = (period, at) =>
  * @param {Stay} stay
  * @returns {Period}
  */
-const timeOf = (stay) => (stay.ending === 'STILL_THERE' && time(stay.end_time) > libraryNow()
-  ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() } : stay);
+const timeOf = (stay) =>
+  stay.ending === 'STILL_THERE' && time(stay.end_time) > libraryNow()
+    ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() }
+    : stay;
 
 /** @param {import('../desk.js').Seat} seat */
 export function whoSatHere(seat) {
@@ -44,17 +46,23 @@ export function whoSatHere(seat) {
     asked.day = wanted;
     show();
     // Ignore intermediate values such as 0002 and 0020 while the year is being typed.
-    return /^2\d{3}-/.test(wanted) && look(async () => {
-      // Load the adjacent days too, because the previous or next stay may fall on one of them.
-      const period = new URLSearchParams({
-        start_time: moment(daysAfter(wanted, -1), '00:00').toISOString(),
-        end_time: moment(daysAfter(wanted, 2), '00:00').toISOString(),
-      });
-      const answer = await ask(`/v1/seats/${seat.id}/stays?${period}`, { millisMax: 60_000 });
-      found = asked.day === wanted ? { day: wanted, ...answer } : found;
-    });
+    return (
+      /^2\d{3}-/.test(wanted)
+      && look(async () => {
+        // Load the adjacent days too, because the previous or next stay may fall on one of them.
+        const period = new URLSearchParams({
+          start_time: moment(daysAfter(wanted, -1), '00:00').toISOString(),
+          end_time: moment(daysAfter(wanted, 2), '00:00').toISOString(),
+        });
+        const answer = await ask(`/v1/seats/${seat.id}/stays?${period}`, { millisMax: 60_000 });
+        found = asked.day === wanted ? { day: wanted, ...answer } : found;
+      })
+    );
   };
-  open(() => form(say('sat.title', { seat: seatName(seat) }), html`
+  open(() =>
+    form(
+      say('sat.title', { seat: seatName(seat) }),
+      html`
     <p class="small">${areaName(seat.area)}</p>
     <div class="sat-when">
       <label class="field">${say('staff.day')}
@@ -62,18 +70,26 @@ export function whoSatHere(seat) {
           @change=${(/** @type {Event} */ event) => chooseDay(value(event))}></label>
       <label class="field">${say('staff.time')}
         <input type="time" name="time" required .value=${first.time}
-          @change=${(/** @type {Event} */ event) => { asked.time = value(event); show(); }}></label>
+          @change=${(/** @type {Event} */ event) => {
+            asked.time = value(event);
+            show();
+          }}></label>
       <button type="button" @click=${() => {
         const input = /** @type {HTMLInputElement} */ (document.querySelector('.sat-when [name=day]'));
         input.value = daysAfter(date(libraryNow()), -1);
         return chooseDay(input.value);
       }}>${say('sat.yesterday')}</button>
     </div>
-    <div class="sat" role="status">${found?.day === asked.day && asked.time
-      ? answerAt(seat, found, moment(asked.day, asked.time))
-      : html`<p class="small">${desk.problem ? nothing
-        : say(/^2\d{3}-/.test(asked.day) && asked.time ? 'sat.looking' : 'sat.choose')}</p>`}</div>
-    ${found?.day === asked.day && asked.time ? wholeDay(found.stays, moment(asked.day, asked.time)) : nothing}`));
+    <div class="sat" role="status">${
+      found?.day === asked.day && asked.time
+        ? answerAt(seat, found, moment(asked.day, asked.time))
+        : html`<p class="small">${
+            desk.problem ? nothing : say(/^2\d{3}-/.test(asked.day) && asked.time ? 'sat.looking' : 'sat.choose')
+          }</p>`
+    }</div>
+    ${found?.day === asked.day && asked.time ? wholeDay(found.stays, moment(asked.day, asked.time)) : nothing}`,
+    ),
+  );
   chooseDay(asked.day);
 }
 
@@ -89,8 +105,11 @@ function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
   return html`
     ${isIncomplete ? html`<p class="alert">${say('sat.incomplete')}</p>` : nothing}
     <section class="then ${then.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
-      ${then.length ? then.map((stay) => described(stay, at))
-        : html`<p>${say(lentAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`}</section>
+      ${
+        then.length
+          ? then.map((stay) => described(stay, at))
+          : html`<p>${say(lentAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`
+      }</section>
     <div class="pair">${around(say('sat.before'), before)}${around(say('sat.after'), after)}</div>`;
 }
 
@@ -100,18 +119,24 @@ function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
  */
 function described(stay, at) {
   const when = (/** @type {string} */ text) =>
-    (date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`);
+    date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`;
   const isOpen = stay.ending === 'STILL_THERE';
   const times = { from: when(stay.start_time), until: ending(time(stay.end_time), time(stay.start_time)) };
   /** @type {Record<string, string>} */
   const endings = {
-    LEFT_EARLY: say('sat.left-early'), STAYED_AWAY: say('sat.stayed-away'), UNKNOWN: say('sat.end-unknown'),
+    LEFT_EARLY: say('sat.left-early'),
+    STAYED_AWAY: say('sat.stayed-away'),
+    UNKNOWN: say('sat.end-unknown'),
     MOVED: stay.next_seat ? say('sat.moved-to', { seat: seatName(stay.next_seat) }) : '',
   };
   const facts = [
     stay.previous_seat && say('sat.came-from', { seat: seatName(stay.previous_seat) }),
-    ...(stay.breaks ?? []).map((each) => say(isOpen && each.end_time === stay.end_time ? 'sat.away-since' : 'sat.away',
-      { from: clock(time(each.start_time)), until: clock(time(each.end_time)) })),
+    ...(stay.breaks ?? []).map((each) =>
+      say(isOpen && each.end_time === stay.end_time ? 'sat.away-since' : 'sat.away', {
+        from: clock(time(each.start_time)),
+        until: clock(time(each.end_time)),
+      }),
+    ),
     endings[stay.ending ?? ''],
     stay.guests?.length && say('sat.with', { guests: stay.guests.map(personName).join(', ') }),
   ].filter(Boolean);
@@ -129,17 +154,25 @@ function described(stay, at) {
 function wholeDay(stays, at) {
   const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
   const share = (/** @type {Date} */ when) =>
-    Math.min(100, Math.max(0, (when.getTime() - start) / (end - start) * 100));
+    Math.min(100, Math.max(0, ((when.getTime() - start) / (end - start)) * 100));
   const those = stays.filter((stay) => share(time(stay.start_time)) < 100 && share(time(timeOf(stay).end_time)) > 0);
-  return those.length ? html`
+  return those.length
+    ? html`
     <svg class="sat-bar" aria-hidden="true" width="100%" height="44">
       <rect class="ground" width="100%" y="4" height="20" rx="6"></rect>
-      ${those.map(timeOf).map((each) => svg`<rect class=${covers(each, at) ? 'then' : ''} y="4" height="20" rx="4"
+      ${those.map(timeOf).map(
+        (each) => svg`<rect class=${covers(each, at) ? 'then' : ''} y="4" height="20" rx="4"
         x="${share(time(each.start_time))}%"
-        width="${Math.max(0.5, share(time(each.end_time)) - share(time(each.start_time)))}%"></rect>`)}
+        width="${Math.max(0.5, share(time(each.end_time)) - share(time(each.start_time)))}%"></rect>`,
+      )}
       <line x1="${share(at)}%" x2="${share(at)}%" y2="28"></line>
-      ${['06:00', '12:00', '18:00'].map((hour) => moment(date(at), hour)).map((hour) => svg`
-        <text x="${share(hour)}%" y="41">${clock(hour)}</text>`)}</svg>
+      ${['06:00', '12:00', '18:00']
+        .map((hour) => moment(date(at), hour))
+        .map(
+          (hour) => svg`
+        <text x="${share(hour)}%" y="41">${clock(hour)}</text>`,
+        )}</svg>
     <details class="sat-day"><summary>${say('sat.whole-day', { count: those.length })}</summary>
-      <ol>${those.map((stay) => html`<li>${described(stay, at)}</li>`)}</ol></details>` : nothing;
+      <ol>${those.map((stay) => html`<li>${described(stay, at)}</li>`)}</ol></details>`
+    : nothing;
 }

@@ -27,17 +27,26 @@ export const share = (used, max = 0) => ({ count: figure(used), max: figure(max)
 export function refreshCapacity() {
   if (may('administer') && Date.now() - capacity.askedAt > everyMillis) {
     capacity.askedAt = Date.now();
-    glance(async () => { capacity.known = await ask('/v1/accountEnds'); });
+    glance(async () => {
+      capacity.known = await ask('/v1/accountEnds');
+    });
   }
 }
 
 export function capacityNotice() {
   const known = may('administer') ? capacity.known : undefined;
   return html`
-    ${known?.users_nearly_full ? html`<p class="alert full no-print">
+    ${
+      known?.users_nearly_full
+        ? html`<p class="alert full no-print">
       ${say('ends.users-full', share(known.user_count, known.users_max))}
-      ${location.hash === '#accounts' ? nothing
-        : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>` : nothing}
-    ${known?.seats_nearly_full ? html`<p class="alert full no-print">
-      ${say('ends.seats-full', share(known.seat_count, known.seats_max))}</p>` : nothing}`;
+      ${location.hash === '#accounts' ? nothing : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>`
+        : nothing
+    }
+    ${
+      known?.seats_nearly_full
+        ? html`<p class="alert full no-print">
+      ${say('ends.seats-full', share(known.seat_count, known.seats_max))}</p>`
+        : nothing
+    }`;
 }

@@ -23,8 +23,10 @@ function beforeBackup(event) {
     event.preventDefault();
     const link = /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (event.currentTarget).cloneNode());
     attempt(async () => {
-      if (!(await ask('/v1/sessions/current')).needs_recent_sign_in
-          || await (await import('../../credentials.js')).signInAgain()) {
+      if (
+        !(await ask('/v1/sessions/current')).needs_recent_sign_in
+        || (await (await import('../../credentials.js')).signInAgain())
+      ) {
         link.click();
       }
     });
@@ -53,14 +55,20 @@ setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && r
 
 /** @type {import('../desk.js').Page} */
 export const cluster = {
-  enter: () => { load(read); diagnose(); },
+  enter: () => {
+    load(read);
+    diagnose();
+  },
   view: () => html`
     <div class="title"><h1>${say('staff.cluster')}</h1>
       <a class="button" href="/v1/node/backup" download="dlsms.backup" @click=${beforeBackup}>${say('staff.backup')}</a>
     </div>
     ${loaded(() => (state.node ? summary(state.node) : nothing))}${diagnosis()}
-    ${isLoaded() && state.node
-    ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
+    ${
+      isLoaded() && state.node
+        ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}`
+        : nothing
+    }`,
 };
 
 /** @param {Schemas['Node']} node */
@@ -70,8 +78,11 @@ function summary(node) {
   const values = { away: away.join(', '), answering, needed, total, count: answering >= needed ? total : needed };
   return html`
     <ul class="states"><li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b>
-      ${isGood ? count('staff.nodes-answer', total)
-    : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)}</li></ul>`;
+      ${
+        isGood
+          ? count('staff.nodes-answer', total)
+          : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)
+      }</li></ul>`;
 }
 
 /** @param {Schemas['Node']} node */
@@ -79,10 +90,16 @@ const table = (node) => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.cluster')}><table class="table">
     <thead><tr><th scope="col">${say('staff.node')}</th><th scope="col">${say('staff.address')}</th>
       <th scope="col">${say('staff.standing')}</th></tr></thead>
-    <tbody>${state.members.map((each) => html`<tr><th scope="row">${each.id}</th><td>${each.address}</td>
-      <td>${[each.id === node.leader ? say('staff.is-leader') : '', node.voters?.away?.includes(each.id ?? '')
-        ? say('staff.does-not-answer') : say('staff.answers'), each.role === 'voter' ? '' : say('staff.catches-up')]
-        .filter(Boolean).join(', ')}</td></tr>`)}</tbody></table></div>`;
+    <tbody>${state.members.map(
+      (each) => html`<tr><th scope="row">${each.id}</th><td>${each.address}</td>
+      <td>${[
+        each.id === node.leader ? say('staff.is-leader') : '',
+        node.voters?.away?.includes(each.id ?? '') ? say('staff.does-not-answer') : say('staff.answers'),
+        each.role === 'voter' ? '' : say('staff.catches-up'),
+      ]
+        .filter(Boolean)
+        .join(', ')}</td></tr>`,
+    )}</tbody></table></div>`;
 
 /** @param {SubmitEvent} event */
 function keep(event) {
@@ -98,4 +115,3 @@ const history = () => html`
     <p class="small">${say('staff.history-how')}</p>
     <div class="row">${field(say('staff.days'), 'days', state.retention ?? 0, { type: 'number', least: 0 })}
       <button>${say('staff.save')}</button></div></form>`;
-

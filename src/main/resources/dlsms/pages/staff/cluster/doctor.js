@@ -18,17 +18,18 @@ const marks = { problem: '✕', warning: '!', ok: '✓', off: '–' };
 const state = { findings: /** @type {Finding[]} */ ([]), time: '', isRunning: false };
 
 /** Runs the checks. They sign in at other servers, so the page doesn't poll them. */
-export const diagnose = () => look(async () => {
-  state.isRunning = true;
-  show();
-  try {
-    state.findings = (await ask('/v1/cluster/diagnosis', { millisMax })).findings;
-    health.findings = state.findings;
-    state.time = clock(libraryNow());
-  } finally {
-    state.isRunning = false;
-  }
-});
+export const diagnose = () =>
+  look(async () => {
+    state.isRunning = true;
+    show();
+    try {
+      state.findings = (await ask('/v1/cluster/diagnosis', { millisMax })).findings;
+      health.findings = state.findings;
+      state.time = clock(libraryNow());
+    } finally {
+      state.isRunning = false;
+    }
+  });
 
 /** @param {Finding} finding */
 const rank = (finding) => Object.keys(marks).indexOf(finding.severity);
@@ -39,8 +40,9 @@ export function diagnosis() {
   return html`
     <section class="card doctor">
       <div class="row"><h2 class="grow">${say('doctor.title')}</h2>
-        <span class="small" role="status">${state.isRunning ? say('doctor.running')
-    : state.time && say('doctor.checked', { time: state.time })}</span>
+        <span class="small" role="status">${
+          state.isRunning ? say('doctor.running') : state.time && say('doctor.checked', { time: state.time })
+        }</span>
         <button @click=${() => state.isRunning || diagnose()}>${say('doctor.again')}</button></div>
       <p class="small">${say('doctor.hint')}</p>
       ${topics.map((name) => topic(sorted.filter((each) => each.topic === name)))}
@@ -55,8 +57,10 @@ function topic(findings) {
     <details class=${worst.severity} ?open=${needsAttention}>
       <summary>${translated(worst.topic)}
         <span><span aria-hidden="true">${marks[worst.severity]}</span> ${translated(worst.severity)}</span></summary>
-      <ul lang="en">${findings.map((each) => html`
-        <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`)}</ul>
+      <ul lang="en">${findings.map(
+        (each) => html`
+        <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`,
+      )}</ul>
       ${needsAttention ? html`<p class="small">${say('doctor.manual', { section: worst.manual })}</p>` : nothing}
     </details>`;
 }

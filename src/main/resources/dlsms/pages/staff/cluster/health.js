@@ -17,14 +17,17 @@ export const translated = (word) => say(/** @type {import('../../words.js').Text
 export function refreshHealth() {
   if (may('operate') && Date.now() - health.askedAt >= everyMillis) {
     health.askedAt = Date.now();
-    glance(async () => { health.findings = (await ask('/v1/cluster/diagnosis?latest=true')).findings; });
+    glance(async () => {
+      health.findings = (await ask('/v1/cluster/diagnosis?latest=true')).findings;
+    });
   }
 }
 
 export function healthNotice() {
   const problems = may('operate') ? health.findings.filter((each) => each.severity === 'problem') : [];
   const topics = [...new Set(problems.map((each) => translated(each.topic)))];
-  return topics.length ? html`<p class="health no-print">
+  return topics.length
+    ? html`<p class="health no-print">
     ${say('doctor.notice', { topics: topics.join(', ') })} <a href="#cluster">${say('doctor.details')}</a></p>`
     : nothing;
 }

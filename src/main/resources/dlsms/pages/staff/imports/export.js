@@ -7,11 +7,17 @@ import { say } from '../../words.js';
 import { close, open } from '../desk.js';
 import { field, form } from '../parts.js';
 
-export const exportReservations = () => open(() => form(say('transfer.export-reservations'), html`
+export const exportReservations = () =>
+  open(() =>
+    form(
+      say('transfer.export-reservations'),
+      html`
   <p>${say('transfer.export-how')}</p>
   <div class="pair">${field(say('staff.first-day'), 'first_day', '', { type: 'date' })}
     ${field(say('staff.last-day'), 'last_day', '', { type: 'date' })}</div>`,
-{ text: say('staff.export'), send: download }));
+      { text: say('staff.export'), send: download },
+    ),
+  );
 
 /** @param {Record<string, string>} period */
 async function download(period) {
@@ -21,8 +27,10 @@ async function download(period) {
   const response = await fetch(`/v1/reservations:export?${query}`).catch(noResponse);
   if (!response.ok) {
     const refusal = await response.json().catch(noResponse);
-    throw new Problem(response.status,
-      refusal.details?.field === 'period' ? { detail: say('transfer.export-too-large') } : refusal);
+    throw new Problem(
+      response.status,
+      refusal.details?.field === 'period' ? { detail: say('transfer.export-too-large') } : refusal,
+    );
   }
   saveFile(`${['reservations', first, last].filter(Boolean).join('-')}.xlsx`, await response.blob().catch(noResponse));
   close();

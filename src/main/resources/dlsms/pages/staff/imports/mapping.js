@@ -88,8 +88,20 @@ const names = {
   group_room: 'staff.has-group_room',
 };
 
-export const yesOrNo = ['active', 'closed', 'retired', 'blocked', 'power', 'monitor', 'window', 'quiet', 'accessible',
-  'standing', 'group_room', 'out_of_order'];
+export const yesOrNo = [
+  'active',
+  'closed',
+  'retired',
+  'blocked',
+  'power',
+  'monitor',
+  'window',
+  'quiet',
+  'accessible',
+  'standing',
+  'group_room',
+  'out_of_order',
+];
 
 /** @param {string} column */
 export function nameOf(column) {
@@ -104,22 +116,37 @@ export function nameOf(column) {
  */
 export function meanings(kind, column) {
   if (column === 'kind') {
-    return [{ id: 'locker', text: say('lending.kind-LOCKER') }, { id: 'carrel', text: say('lending.kind-CARREL') },
-      { id: 'seat', text: say('lending.kind-SEAT') }];
+    return [
+      { id: 'locker', text: say('lending.kind-LOCKER') },
+      { id: 'carrel', text: say('lending.kind-CARREL') },
+      { id: 'seat', text: say('lending.kind-SEAT') },
+    ];
   }
   if (column === 'key_status') {
-    return [{ id: 'issued', text: say('lending.key-OUT') }, { id: 'code', text: say('lending.code-OUT') },
-      { id: 'none', text: say('lending.key-NOT_GIVEN') }];
+    return [
+      { id: 'issued', text: say('lending.key-OUT') },
+      { id: 'code', text: say('lending.code-OUT') },
+      { id: 'none', text: say('lending.key-NOT_GIVEN') },
+    ];
   }
   if (kind === 'users' && column === 'status') {
-    return [{ id: 'active', text: nameOf('active') }, { id: 'blocked', text: nameOf('blocked') }];
+    return [
+      { id: 'active', text: nameOf('active') },
+      { id: 'blocked', text: nameOf('blocked') },
+    ];
   }
   if (kind === 'reservations' && column === 'status') {
-    return /** @type {const} */ (['confirmed', 'completed', 'no-show', 'cancelled'])
-      .map((id) => ({ id, text: say(`mapping.status-${id}`) }));
+    return /** @type {const} */ (['confirmed', 'completed', 'no-show', 'cancelled']).map((id) => ({
+      id,
+      text: say(`mapping.status-${id}`),
+    }));
   }
   return yesOrNo.includes(column)
-    ? [{ id: 'yes', text: say('rules.choice-true') }, { id: 'no', text: say('rules.choice-false') }] : [];
+    ? [
+        { id: 'yes', text: say('rules.choice-true') },
+        { id: 'no', text: say('rules.choice-false') },
+      ]
+    : [];
 }
 
 /** @param {Record<string, string>} all @param {(key: string, text: string) => boolean} keeps */
@@ -145,8 +172,10 @@ export const mappingFields = ({ columns, fixed, words }) => ({
  */
 const list = (label, name, choices, chosen, choose) => html`
   <label class="field">${label}
-    <select name=${name} @change=${(/** @type {Event} */ event) => choose(value(event))}>${choices.map((each) => html`
-      <option value=${each.id} .selected=${each.id === chosen}>${each.text}</option>`)}</select></label>`;
+    <select name=${name} @change=${(/** @type {Event} */ event) => choose(value(event))}>${choices.map(
+      (each) => html`
+      <option value=${each.id} .selected=${each.id === chosen}>${each.text}</option>`,
+    )}</select></label>`;
 
 /** @param {string} label @param {string} name @param {string} text @param {(text: string) => void} choose */
 function textField(label, name, text, choose) {
@@ -162,44 +191,60 @@ function textField(label, name, text, choose) {
 }
 
 /** @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
-export const mappingChoices = (kind, report, mapping, change) => (report.columns?.length ? html`
+export const mappingChoices = (kind, report, mapping, change) =>
+  report.columns?.length
+    ? html`
   <details class="columns" ?open=${mapping !== noMapping || needsMapping(kind, report)}>
     <summary>${say('staff.which-column')}</summary>
     <div class="mapping">${fixedValues(kind, report, mapping, change)}</div>
     <div class="mapping">${columnChoices(report, mapping, change)}</div>
     <div class="mapping">${wordChoices(kind, report, mapping, change)}</div>
-  </details>` : nothing);
+  </details>`
+    : nothing;
 
 /** @param {string} kind @param {ImportReport} report */
-const needsMapping = (kind, { columns = [], problems = [] }) => problems.some((each) => !each.row
-  || meanings(kind, each.column ?? '').length > 0 || columns.some((column) => !column.name));
+const needsMapping = (kind, { columns = [], problems = [] }) =>
+  problems.some(
+    (each) => !each.row || meanings(kind, each.column ?? '').length > 0 || columns.some((column) => !column.name),
+  );
 
 /** @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
 function columnChoices({ columns: found = [], known_columns: known = [] }, mapping, change) {
   const choices = [{ id: '', text: say('staff.column-none') }, ...known.map((id) => ({ id, text: nameOf(id) }))];
-  return found.map(({ title = '', name = '' }) => list(title, `column-${title}`, choices,
-    mapping.columns[title] ?? name, (chosen) => change(({ columns, fixed }) => (
-      { columns: { ...columns, [title]: chosen }, fixed: only(fixed, (column) => column !== chosen) }))));
+  return found.map(({ title = '', name = '' }) =>
+    list(title, `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
+      change(({ columns, fixed }) => ({
+        columns: { ...columns, [title]: chosen },
+        fixed: only(fixed, (column) => column !== chosen),
+      })),
+    ),
+  );
 }
 
 /** @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
 function fixedValues(kind, { columns: found = [], known_columns: known = [] }, mapping, change) {
-  const usual = known.filter((column) => ['branch', 'area', 'group'].includes(column)
-    && found.every((each) => each.name !== column));
+  const usual = known.filter(
+    (column) => ['branch', 'area', 'group'].includes(column) && found.every((each) => each.name !== column),
+  );
   const shown = [...new Set([...usual, ...Object.keys(mapping.fixed)])];
   const none = { id: '', text: '–' };
   const field = (/** @type {string} */ column) => {
     const label = say('mapping.fixed', { column: nameOf(column) });
     const choices = meanings(kind, column);
-    const set = (/** @type {string} */ text) => change(({ columns, fixed }) => (
-      { fixed: { ...fixed, [column]: text }, columns: only(columns, (title) => columns[title] !== column) }));
-    return choices.length ? list(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
+    const set = (/** @type {string} */ text) =>
+      change(({ columns, fixed }) => ({
+        fixed: { ...fixed, [column]: text },
+        columns: only(columns, (title) => columns[title] !== column),
+      }));
+    return choices.length
+      ? list(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
       : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', set);
   };
   // Arrow keys pass through other columns, whose empty fields are removed again.
-  const add = (/** @type {string} */ column) => change(({ fixed }) => (
-    { fixed: only({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) => Boolean(name === column ? name : text)) }
-  ));
+  const add = (/** @type {string} */ column) =>
+    change(({ fixed }) => ({
+      fixed: only({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) => Boolean(name === column ? name : text)),
+    }));
   return html`
     ${shown.map(field)}
     ${list(say('mapping.add-fixed'), 'add-fixed', [none, ...known.map((id) => ({ id, text: nameOf(id) }))], '', add)}`;
@@ -217,8 +262,13 @@ function wordChoices(kind, { words: found = [], problems = [] }, mapping, change
       return nothing;
     }
     const label = say(word ? 'mapping.word' : 'mapping.empty', { column: nameOf(column), word });
-    const set = (/** @type {string} */ text) => change(({ words }) => ({ words: [
-      ...words.filter((each) => each.column !== column || each.word !== word), { column, word, meaning: text }] }));
+    const set = (/** @type {string} */ text) =>
+      change(({ words }) => ({
+        words: [
+          ...words.filter((each) => each.column !== column || each.word !== word),
+          { column, word, meaning: text },
+        ],
+      }));
     const all = [...choices, { id: '', text: say('staff.column-none') }];
     const own = all.some((each) => each.id === meaning.toLowerCase()) ? [] : [{ id: meaning, text: meaning }];
     return choices.length

@@ -25,13 +25,22 @@ export const overview = (report) => html`
   ${report.problem_count ? problemList(report) : nothing}`;
 
 /** @param {string[]} [titles] */
-const ignored = (titles) => (titles?.length
-  ? html`<p class="small">${say('staff.ignored', { columns: titles.join(', ') })}</p>` : nothing);
+const ignored = (titles) =>
+  titles?.length ? html`<p class="small">${say('staff.ignored', { columns: titles.join(', ') })}</p>` : nothing;
 
 /** @param {string} kind @param {ImportReport} report */
-export const changeList = (kind, { rows = [] }) => table('changes', say('staff.preview'),
-  rows.filter((each) => each.change !== 'MISSING').map((each) => (
-    { ...each, effect: say(each.change === 'ADDED' ? 'staff.new' : 'staff.changed'), details: details(kind, each) })));
+export const changeList = (kind, { rows = [] }) =>
+  table(
+    'changes',
+    say('staff.preview'),
+    rows
+      .filter((each) => each.change !== 'MISSING')
+      .map((each) => ({
+        ...each,
+        effect: say(each.change === 'ADDED' ? 'staff.new' : 'staff.changed'),
+        details: details(kind, each),
+      })),
+  );
 
 /**
  * Describes a row's values with the names that the other pages use.
@@ -57,24 +66,42 @@ export function skippedList({ skipped_rows: rows = [], skipped_count: total = 0 
     <div class="row review"><h3 class="grow">${title}</h3>
       <button type="button" name="save-skipped" @click=${download}>${say('transfer.save-skipped')}</button></div>
     <p class="small">${say('transfer.skipped-how')}</p>
-    ${table('skipped', title, rows.map(({ row, column = '', text }) => (
-      { row, title: nameOf(column), effect: '', details: text })))}`;
+    ${table(
+      'skipped',
+      title,
+      rows.map(({ row, column = '', text }) => ({ row, title: nameOf(column), effect: '', details: text })),
+    )}`;
 }
 
 /** @param {string} kind @param {ImportReport} report */
-export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }) => reviewList('conflicts',
-  count(kind === 'users' ? 'transfer.warnings' : 'transfer.conflicts', total), conflicts.map((each) => (
-    { ...each, effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'), details: each.text })));
+export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }) =>
+  reviewList(
+    'conflicts',
+    count(kind === 'users' ? 'transfer.warnings' : 'transfer.conflicts', total),
+    conflicts.map((each) => ({
+      ...each,
+      effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'),
+      details: each.text,
+    })),
+  );
 
 /** @param {string} kind @param {ImportReport} report */
 export const missingList = (kind, { rows = [], missing = 0 }) =>
-  reviewList('missing', count('transfer.missing', missing), rows.filter((each) => each.change === 'MISSING')
-    .map((each) => ({ ...each, effect: '', details: details(kind, each) })));
+  reviewList(
+    'missing',
+    count('transfer.missing', missing),
+    rows
+      .filter((each) => each.change === 'MISSING')
+      .map((each) => ({ ...each, effect: '', details: details(kind, each) })),
+  );
 
 /** @param {string} name @param {string} title @param {Line[]} lines */
 function reviewList(name, title, lines) {
-  const saveList = () => save(`${name}.xlsx`, [['row', 'entry', 'effect', 'details'],
-    ...lines.map((each) => [String(each.row || ''), each.title ?? '', each.effect, each.details ?? ''])]);
+  const saveList = () =>
+    save(`${name}.xlsx`, [
+      ['row', 'entry', 'effect', 'details'],
+      ...lines.map((each) => [String(each.row || ''), each.title ?? '', each.effect, each.details ?? '']),
+    ]);
   return html`
     <div class="row review"><h3 class="grow">${title}</h3>
       <button type="button" @click=${saveList}>${say('transfer.save-list')}</button></div>
@@ -83,11 +110,14 @@ function reviewList(name, title, lines) {
 
 /** @param {ImportReport} report */
 const problemList = (report) => html`
-  <div class="alert" role="alert"><b>${lacksColumns(report) ? say('staff.wrong-columns')
-    : count('staff.wrong', report.problem_count ?? 0)}</b>
-    <ul class="hit">${report.problems?.slice(0, rowsShownMax).map((each) => html`<li>
+  <div class="alert" role="alert"><b>${
+    lacksColumns(report) ? say('staff.wrong-columns') : count('staff.wrong', report.problem_count ?? 0)
+  }</b>
+    <ul class="hit">${report.problems?.slice(0, rowsShownMax).map(
+      (each) => html`<li>
       ${each.row ? say('staff.row', { row: each.row }) : ''}
-      ${each.column ? `${nameOf(each.column)}:` : ''} ${each.text}</li>`)}</ul></div>`;
+      ${each.column ? `${nameOf(each.column)}:` : ''} ${each.text}</li>`,
+    )}</ul></div>`;
 
 /**
  * Whether any problem is caused by a column that has not been mapped yet.
@@ -96,8 +126,9 @@ const problemList = (report) => html`
 function lacksColumns({ columns: found = [], known_columns: names = [], problems = [] }) {
   const unknown = found.filter((each) => !each.name).map((each) => each.title);
   const missing = names.filter((name) => found.every((each) => each.name !== name));
-  return unknown.length > 0
-    && problems.some((each) => !each.row || [...unknown, ...missing].includes(each.column ?? ''));
+  return (
+    unknown.length > 0 && problems.some((each) => !each.row || [...unknown, ...missing].includes(each.column ?? ''))
+  );
 }
 
 /**
@@ -107,10 +138,15 @@ function lacksColumns({ columns: found = [], known_columns: names = [], problems
 const place = (title) => (title === 'all seats' ? say('staff.all-libraries') : title);
 
 /** @param {string} name @param {string} label @param {Line[]} lines */
-const table = (name, label, lines) => (lines.length ? html`
+const table = (name, label, lines) =>
+  lines.length
+    ? html`
   <div class="sheets preview" data-list=${name} tabindex="0" role="region" aria-label=${label}>
     <table class="table"><thead><tr><th scope="col">${say('staff.row-title')}</th>
       <th scope="col">${say('staff.what')}</th></tr></thead>
-      <tbody>${lines.slice(0, rowsShownMax).map((each) => html`<tr><td class="number">${each.row || '–'}</td>
-        <td><b>${place(each.title)}</b> <small>${each.effect}</small><br>${each.details}</td></tr>`)}</tbody>
-    </table></div>` : nothing);
+      <tbody>${lines.slice(0, rowsShownMax).map(
+        (each) => html`<tr><td class="number">${each.row || '–'}</td>
+        <td><b>${place(each.title)}</b> <small>${each.effect}</small><br>${each.details}</td></tr>`,
+      )}</tbody>
+    </table></div>`
+    : nothing;

@@ -41,7 +41,10 @@ export function recordStart(kind, id, name, mapping) {
 /** @param {string} kind @param {string} id @param {Counts} counts */
 export function recordEnd(kind, id, { added, changed, unchanged, skipped_count: skipped }) {
   const counts = { added, changed, unchanged, skipped_count: skipped };
-  store(kind, load(kind).map((each) => (each.id === id ? { ...each, counts } : each)));
+  store(
+    kind,
+    load(kind).map((each) => (each.id === id ? { ...each, counts } : each)),
+  );
 }
 
 /** @param {string} kind */
@@ -63,24 +66,34 @@ export function recentImports(kind, showCodes) {
   const imports = load(kind);
   const unasked = new Set(imports.filter((each) => !each.counts));
   unasked.forEach((each) => follow(kind, each, () => unasked.delete(each)));
-  const fetchCodes = (/** @type {Recent} */ { id }) => attempt(async () => {
-    const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
-    if (accounts.length) {
-      showCodes(accounts);
-    } else {
-      desk.problem = say('staff.import-no-codes');
-    }
-  });
+  const fetchCodes = (/** @type {Recent} */ { id }) =>
+    attempt(async () => {
+      const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
+      if (accounts.length) {
+        showCodes(accounts);
+      } else {
+        desk.problem = say('staff.import-no-codes');
+      }
+    });
   const result = (/** @type {Recent} */ each) => html`
     <div class="row"><span class="grow">${each.counts ? summary(each.counts) : say('staff.import-unfinished')}</span>
-      ${kind === 'users' && each.counts?.added !== 0 ? html`
-        <button type="button" @click=${() => fetchCodes(each)}>${say('staff.import-codes')}</button>` : nothing}</div>`;
-  return () => (imports.length ? html`
+      ${
+        kind === 'users' && each.counts?.added !== 0
+          ? html`
+        <button type="button" @click=${() => fetchCodes(each)}>${say('staff.import-codes')}</button>`
+          : nothing
+      }</div>`;
+  return () =>
+    imports.length
+      ? html`
     <section class="recent-imports"><h3>${say('staff.import-recent')}</h3>
-      ${imports.map((each) => html`<div><b>${each.name}</b>
+      ${imports.map(
+        (each) => html`<div><b>${each.name}</b>
         <small>${new Date(each.time).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })}</small>
-        ${unasked.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`)}
-    </section>` : nothing);
+        ${unasked.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`,
+      )}
+    </section>`
+      : nothing;
 }
 
 /** @param {string} kind @param {Recent} recent @param {() => void} answered */

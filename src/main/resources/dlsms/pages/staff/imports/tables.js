@@ -41,8 +41,10 @@ export function importTable(kind, done) {
   let savedRows = '';
   const saveSkipped = (/** @type {ImportReport} */ { skipped_rows: rows, skipped_rows_file: content = '' }) => {
     savedRows = JSON.stringify(rows);
-    saveFile(`${fileName.replace(/(-skipped)?\.\w+$/, '')}-skipped.xlsx`,
-      new Blob([Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0))]));
+    saveFile(
+      `${fileName.replace(/(-skipped)?\.\w+$/, '')}-skipped.xlsx`,
+      new Blob([Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0))]),
+    );
   };
   const recent = recentImports(kind, (accounts) => {
     close();
@@ -51,28 +53,30 @@ export function importTable(kind, done) {
   /** @param {boolean} isTrial @param {string} [id] */
   const send = (isTrial, id) =>
     upload(`/v1/${kind}:import`, { file, validate_only: isTrial, ...options, ...mappingFields(mapping) }, id);
-  const chosen = (/** @type {Event} */ event) => attempt(async () => {
-    const input = /** @type {HTMLInputElement} */ (event.target);
-    report = undefined;
-    mapping = noMapping;
-    reportMapping = mapping;
-    show(); // removes the controls of the previous file
-    options = {};
-    savedRows = '';
-    if (input.files?.[0]) {
-      importId = key();
-      fileName = input.files[0].name;
-      file = await readTable(input.files[0]);
-      zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
-      report = await send(true);
-      if (report?.columns?.some((each) => each.title === reasonTitle)) {
-        mapping = mappingOfSkippedRows(kind) ?? mapping;
-        await updatePreview();
+  const chosen = (/** @type {Event} */ event) =>
+    attempt(async () => {
+      const input = /** @type {HTMLInputElement} */ (event.target);
+      report = undefined;
+      mapping = noMapping;
+      reportMapping = mapping;
+      show(); // removes the controls of the previous file
+      options = {};
+      savedRows = '';
+      if (input.files?.[0]) {
+        importId = key();
+        fileName = input.files[0].name;
+        file = await readTable(input.files[0]);
+        zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
+        report = await send(true);
+        if (report?.columns?.some((each) => each.title === reasonTitle)) {
+          mapping = mappingOfSkippedRows(kind) ?? mapping;
+          await updatePreview();
+        }
       }
-    }
-  });
+    });
   const updatePreview = async () => {
-    while (report && reportMapping !== mapping) { // staff may go on choosing during a preview
+    while (report && reportMapping !== mapping) {
+      // staff may go on choosing during a preview
       const sent = mapping;
       report = await send(true);
       reportMapping = sent;
@@ -87,22 +91,30 @@ export function importTable(kind, done) {
     return reportMapping !== mapping && attempt(updatePreview);
   };
   /** @param {keyof Options} name @param {string} label */
-  const option = (name, label) => box(label, name, options[name], (event) => {
-    const { checked } = /** @type {HTMLInputElement} */ (event.target);
-    return attempt(async () => {
-      options[name] = checked;
-      report = await send(true);
+  const option = (name, label) =>
+    box(label, name, options[name], (event) => {
+      const { checked } = /** @type {HTMLInputElement} */ (event.target);
+      return attempt(async () => {
+        options[name] = checked;
+        report = await send(true);
+      });
     });
-  });
   const skipping = (/** @type {ImportReport} */ shown) => [
     options.skip_invalid_rows || (shown.problem_count && shown.problems?.every((each) => each.row))
-      ? option('skip_invalid_rows', say('transfer.skip-invalid')) : nothing,
-    shown.skipped_count ? skippedList(shown, () => saveSkipped(shown)) : nothing];
+      ? option('skip_invalid_rows', say('transfer.skip-invalid'))
+      : nothing,
+    shown.skipped_count ? skippedList(shown, () => saveSkipped(shown)) : nothing,
+  ];
   const removing = (/** @type {ImportReport} */ { missing = 0, missing_outside_period: outside = 0 }) => [
     missing > outside
-      ? option('remove_missing', say(outside ? 'transfer.remove-in-period' : 'transfer.remove-missing')) : nothing,
-    outside ? option('remove_all_missing', count('transfer.remove-all', outside)) : nothing];
-  const view = (/** @type {typeof mapping} */ shownMapping) => form(say(`staff.import-${kind}`), html`
+      ? option('remove_missing', say(outside ? 'transfer.remove-in-period' : 'transfer.remove-missing'))
+      : nothing,
+    outside ? option('remove_all_missing', count('transfer.remove-all', outside)) : nothing,
+  ];
+  const view = (/** @type {typeof mapping} */ shownMapping) =>
+    form(
+      say(`staff.import-${kind}`),
+      html`
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
@@ -110,46 +122,56 @@ export function importTable(kind, done) {
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
     ${report ? [overview(report), skipping(report), changeList(kind, report)] : nothing}
     ${report?.conflict_count ? conflictList(kind, report) : nothing}
-    ${report?.conflict_count && kind === 'reservations'
-      ? option('skip_conflicts', say('transfer.skip-conflicts')) : nothing}
-    ${report?.missing && ['reservations', 'loans'].includes(kind)
-      ? [missingList(kind, report), removing(report)] : nothing}
+    ${
+      report?.conflict_count && kind === 'reservations'
+        ? option('skip_conflicts', say('transfer.skip-conflicts'))
+        : nothing
+    }
+    ${
+      report?.missing && ['reservations', 'loans'].includes(kind)
+        ? [missingList(kind, report), removing(report)]
+        : nothing
+    }
     ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
     ${kind === 'openingHours' && report ? option('cancel_reservations', say('staff.cancel-those')) : nothing}`,
-  report && !report.problem_count && hasWork(report, options) ? {
-    text: say('staff.import'),
-    send: async (values) => {
-      if (shownMapping !== mapping) { // staff have not yet seen what this would import
-        await updatePreview();
-        return;
-      }
-      if (zone) {
-        await refreshBranches(); // a branch that a colleague has added must not count as new
-      }
-      const previewed = report;
-      recordStart(kind, importId, fileName, previewed?.skipped_count ? mapping : undefined);
-      const made = await send(false, importId);
-      if (!made?.done) {
-        report = made;
-        show();
-        return;
-      }
-      // After a retry on another node, the report covers only the rows that were left.
-      const whole = previewed && made.unchanged > (previewed.unchanged ?? 0) ? previewed : made;
-      const withFile = made.skipped_rows_file ? made : previewed; // the answer to a retry has none
-      if (withFile?.skipped_rows_file && JSON.stringify(withFile.skipped_rows) !== savedRows) {
-        saveSkipped(withFile);
-      }
-      recordEnd(kind, importId, whole);
-      desk.said = summary(whole);
-      if (kind === 'seats') {
-        await setUpNewBranches(values.time_zone);
-      } else {
-        close();
-      }
-      done(made);
-    },
-  } : undefined);
+      report && !report.problem_count && hasWork(report, options)
+        ? {
+            text: say('staff.import'),
+            send: async (values) => {
+              if (shownMapping !== mapping) {
+                // staff have not yet seen what this would import
+                await updatePreview();
+                return;
+              }
+              if (zone) {
+                await refreshBranches(); // a branch that a colleague has added must not count as new
+              }
+              const previewed = report;
+              recordStart(kind, importId, fileName, previewed?.skipped_count ? mapping : undefined);
+              const made = await send(false, importId);
+              if (!made?.done) {
+                report = made;
+                show();
+                return;
+              }
+              // After a retry on another node, the report covers only the rows that were left.
+              const whole = previewed && made.unchanged > (previewed.unchanged ?? 0) ? previewed : made;
+              const withFile = made.skipped_rows_file ? made : previewed; // the answer to a retry has none
+              if (withFile?.skipped_rows_file && JSON.stringify(withFile.skipped_rows) !== savedRows) {
+                saveSkipped(withFile);
+              }
+              recordEnd(kind, importId, whole);
+              desk.said = summary(whole);
+              if (kind === 'seats') {
+                await setUpNewBranches(values.time_zone);
+              } else {
+                close();
+              }
+              done(made);
+            },
+          }
+        : undefined,
+    );
   open(() => view(reportMapping));
 }
 
@@ -157,6 +179,11 @@ export function importTable(kind, done) {
  * Returns whether the import may change anything. A row that is left out deletes its outdated reservation.
  * @param {ImportReport} report @param {Options} options
  */
-const hasWork = (report, options) => Boolean(
-  report.added || report.changed || report.left_out || (options.remove_all_missing && report.missing)
-  || (options.remove_missing && (report.missing ?? 0) > (report.missing_outside_period ?? 0)));
+const hasWork = (report, options) =>
+  Boolean(
+    report.added
+    || report.changed
+    || report.left_out
+    || (options.remove_all_missing && report.missing)
+    || (options.remove_missing && (report.missing ?? 0) > (report.missing_outside_period ?? 0)),
+  );

@@ -28,10 +28,13 @@ function nextStep() {
 
 /** @type {import('../desk.js').Page} */
 export const transfer = {
-  view: () => (hasCodes() ? codes() : html`
+  view: () =>
+    hasCodes()
+      ? codes()
+      : html`
     <div class="title"><h1>${say('transfer.title')}</h1></div>
     <p class="lead">${say('transfer.how')}</p>
-    <div class="steps transfer"><ol>${steps.map(item)}</ol></div>`),
+    <div class="steps transfer"><ol>${steps.map(item)}</ol></div>`,
 };
 
 /** @param {Step} step @param {number} at */
@@ -45,14 +48,20 @@ function item(step, at) {
       <div><h2 id="transfer-${kind}">${say(`transfer.${kind}`)}</h2>
         <p>${last?.counts ? html`<bdi>${last.name}</bdi> · ${summary(last.counts)}` : say(`transfer.${kind}-how`)}</p>
       </div>
-      ${step.needsSeats && !desk.branch ? html`<small>${say('steps.seats-first')}</small>` : html`
+      ${
+        step.needsSeats && !desk.branch
+          ? html`<small>${say('steps.seats-first')}</small>`
+          : html`
         <button class=${isNext ? 'main' : ''} aria-describedby="transfer-${kind}"
           @click=${() => importTable(kind, kind === 'users' ? showCodes : show)}>${say('staff.import')}</button>
-        ${exportButton(kind)}`}</li>`;
+        ${exportButton(kind)}`
+      }</li>`;
 }
 
 /** @param {Step['kind']} kind */
-const exportButton = (kind) => (kind === 'reservations'
-  ? html`<button aria-describedby="transfer-${kind}" @click=${exportReservations}>${say('staff.export')}</button>`
-  : html`<a class="button" aria-describedby="transfer-${kind}" href="/v1/${kind}:export?format=XLSX" download>${
-    say('staff.export')}</a>`);
+const exportButton = (kind) =>
+  kind === 'reservations'
+    ? html`<button aria-describedby="transfer-${kind}" @click=${exportReservations}>${say('staff.export')}</button>`
+    : html`<a class="button" aria-describedby="transfer-${kind}" href="/v1/${kind}:export?format=XLSX" download>${say(
+        'staff.export',
+      )}</a>`;

@@ -89,7 +89,8 @@ async function sendRepeatedly(path, body, id, signal) {
     }
     // The first attempt may still be running. Afterwards, any node returns its codes and completes what is left.
     const ended = await endOf(id, signal);
-    if (status === 0 && ended?.error) { // a slow response is aborted instead of reporting its error
+    if (status === 0 && ended?.error) {
+      // a slow response is aborted instead of reporting its error
       throw new Problem(400, { detail: ended.error });
     }
   }

@@ -5,10 +5,13 @@ const sheetTypes = 'application/vnd.openxmlformats-officedocument.spreadsheetml.
 const head = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
 
 /** @param {string} text */
-const escaped = (text) => text
-  // eslint-disable-next-line no-control-regex -- XML can't hold these
-  .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '')
-  .replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;');
+const escaped = (text) =>
+  text
+    // eslint-disable-next-line no-control-regex -- XML can't hold these
+    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '')
+    .replace(/&/g, '&amp;')
+    .replace(/</g, '&lt;')
+    .replace(/>/g, '&gt;');
 
 /** @param {string} kind @param {string} target */
 const relation = (kind, target) => `${head}<Relationships xmlns="${namespace}package/2006/relationships">
@@ -26,10 +29,14 @@ const parts = (rows) => ({
     xmlns:r="${namespace}officeDocument/2006/relationships">
     <sheets><sheet name="DL-SMS" sheetId="1" r:id="rId1"/></sheets></workbook>`,
   'xl/_rels/workbook.xml.rels': relation('worksheet', 'worksheets/sheet1.xml'),
-  'xl/worksheets/sheet1.xml': `${head}<worksheet xmlns="${namespace}spreadsheetml/2006/main"><sheetData>${
-    rows.map((row) => `<row>${row.map((text) => (
-      `<c t="inlineStr"><is><t xml:space="preserve">${escaped(text)}</t></is></c>`)).join('')}</row>`).join('')
-  }</sheetData></worksheet>`,
+  'xl/worksheets/sheet1.xml': `${head}<worksheet xmlns="${namespace}spreadsheetml/2006/main"><sheetData>${rows
+    .map(
+      (row) =>
+        `<row>${row
+          .map((text) => `<c t="inlineStr"><is><t xml:space="preserve">${escaped(text)}</t></is></c>`)
+          .join('')}</row>`,
+    )
+    .join('')}</sheetData></worksheet>`,
 });
 
 /**
@@ -51,8 +58,10 @@ function checksum(bytes) {
  * Encodes `[size in bytes, value]` pairs as little-endian bytes.
  * @param {[number, number][]} fields
  */
-const record = (fields) => Uint8Array.from(
-  fields.flatMap(([size, number]) => Array.from({ length: size }, (_, at) => Math.floor(number / 256 ** at) % 256)));
+const record = (fields) =>
+  Uint8Array.from(
+    fields.flatMap(([size, number]) => Array.from({ length: size }, (_, at) => Math.floor(number / 256 ** at) % 256)),
+  );
 
 /**
  * Returns the rows as a workbook, which is an uncompressed zip file.
@@ -70,14 +79,33 @@ export function xlsx(rows) {
      * The shared zip header fields: version 2.0, UTF-8 names, no compression, dated 1 January 1980.
      * @type {[number, number][]}
      */
-    const about = [[2, 20], [2, 0x800], [2, 0], [2, 0], [2, 0x21], [4, checksum(content)], [4, content.length],
-      [4, content.length], [2, name.length], [2, 0]];
+    const about = [
+      [2, 20],
+      [2, 0x800],
+      [2, 0],
+      [2, 0],
+      [2, 0x21],
+      [4, checksum(content)],
+      [4, content.length],
+      [4, content.length],
+      [2, name.length],
+      [2, 0],
+    ];
     files.push(record([[4, 0x04034b50], ...about]), name, content);
     directory.push(record([[4, 0x02014b50], [2, 20], ...about, [2, 0], [2, 0], [2, 0], [4, 0], [4, offset]]), name);
     offset += 30 + name.length + content.length;
   }
   const size = directory.reduce((sum, each) => sum + each.length, 0);
   const count = directory.length / 2;
-  const end = record([[4, 0x06054b50], [2, 0], [2, 0], [2, count], [2, count], [4, size], [4, offset], [2, 0]]);
+  const end = record([
+    [4, 0x06054b50],
+    [2, 0],
+    [2, 0],
+    [2, count],
+    [2, count],
+    [4, size],
+    [4, offset],
+    [2, 0],
+  ]);
   return new Blob([...files, ...directory, end], { type: `${sheetTypes}sheet` });
 }

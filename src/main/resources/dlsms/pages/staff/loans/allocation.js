@@ -9,8 +9,19 @@ import { acceptAction, applicationState, removeAction } from './application.js';
 import { areaName, choose, desk, glance, open } from '../desk.js';
 import { actionButton } from './loan.js';
 import {
-  change, deadlineName, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName,
-  publicReason, table, wordFor,
+  change,
+  deadlineName,
+  facts,
+  filters,
+  holderName,
+  inGroups,
+  Listing,
+  momentName,
+  placeInArea,
+  placeName,
+  publicReason,
+  table,
+  wordFor,
 } from './loan-parts.js';
 import { numberEntry } from './number-entry.js';
 import { form, select } from '../parts.js';
@@ -33,8 +44,11 @@ const state = {
 };
 
 /** @type {Listing<Application>} */
-const applicants = new Listing('applications', 'ALL', (filter) =>
-  `/v1/allocations/${state.id}/applications?${filter === 'ALL' ? '' : `status=${filter}&`}`);
+const applicants = new Listing(
+  'applications',
+  'ALL',
+  (filter) => `/v1/allocations/${state.id}/applications?${filter === 'ALL' ? '' : `status=${filter}&`}`,
+);
 
 /** @param {Allocation} allocation */
 const isRunning = ({ stage }) => stage === 'DRAWN' || beforeDraw.includes(stage);
@@ -105,8 +119,10 @@ const view = (allocation) => html`<div class="allocation" data-stage=${allocatio
 function standing(allocation) {
   const { terms } = allocation;
   const times = {
-    deadline: deadlineName(terms.apply_until_time), number: momentName(terms.number.time),
-    cancelled: momentName(allocation.cancel_time), reason: allocation.cancel_reason,
+    deadline: deadlineName(terms.apply_until_time),
+    number: momentName(terms.number.time),
+    cancelled: momentName(allocation.cancel_time),
+    reason: allocation.cancel_reason,
   };
   const drawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
   return html`<section class="card"><h2>${wordFor('stage', allocation.stage)}</h2>
@@ -118,22 +134,35 @@ function standing(allocation) {
       ['lending.ticket-ACCEPTED', drawn(allocation.accepted_count)],
       ['lending.ticket-WAITING', drawn(allocation.waiting_count)],
     ])}</div>
-    ${allocation.list_sha256 ? facts([
-      ['lending.sha', copyable(allocation.list_sha256)],
-      [allocation.substituted ? 'lending.substitute' : 'lending.number',
-        allocation.number && copyable(allocation.number)],
-      ['lending.drawn-at', allocation.draw_time ? momentName(allocation.draw_time) : ''],
-    ]) : nothing}</section>`;
+    ${
+      allocation.list_sha256
+        ? facts([
+            ['lending.sha', copyable(allocation.list_sha256)],
+            [
+              allocation.substituted ? 'lending.substitute' : 'lending.number',
+              allocation.number && copyable(allocation.number),
+            ],
+            ['lending.drawn-at', allocation.draw_time ? momentName(allocation.draw_time) : ''],
+          ])
+        : nothing
+    }</section>`;
 }
 
 /** @param {Allocation} allocation */
 const applicantList = (allocation) => html`<section class="applicants"><h2>${say('lending.applicants')}</h2>
   ${applicants.search(say('lending.find-applicant'))}
-  ${filters('ticket', ['ALL', 'OFFERED', 'ACCEPTED', 'WAITING', 'LEFT'], applicants.filter,
-    (each) => applicants.choose(each))}
-  ${applicants.isKnown && applicants.items.length ? table(say('lending.applicants'),
-    ['lending.rank', 'staff.name', 'lending.ticket', 'lending.place', 'staff.standing'],
-    applicants.items.map((each) => row(each, isRunning(allocation)))) : nothing}
+  ${filters('ticket', ['ALL', 'OFFERED', 'ACCEPTED', 'WAITING', 'LEFT'], applicants.filter, (each) =>
+    applicants.choose(each),
+  )}
+  ${
+    applicants.isKnown && applicants.items.length
+      ? table(
+          say('lending.applicants'),
+          ['lending.rank', 'staff.name', 'lending.ticket', 'lending.place', 'staff.standing'],
+          applicants.items.map((each) => row(each, isRunning(allocation))),
+        )
+      : nothing
+  }
   ${applicants.end(say('lending.no-applicant-found'))}</section>`;
 
 /** @param {Application} each @param {boolean} mayChange */
@@ -143,8 +172,11 @@ const row = (each, mayChange) => html`<tr data-holder=${each.student_id} data-st
   <td><code>${each.ticket}</code>${each.weight > 1 ? html`<br><small>× ${each.weight}</small>` : nothing}</td>
   <td>${each.place ? html`${placeName(each.place)}<br><small>${areaName(each.place.area)}</small>` : nothing}</td>
   <td>${applicationState(each)}</td>
-  <td class="number">${mayChange ? [acceptAction(each), removeAction(each)].map((action) =>
-    actionButton(action, holderName(each))) : nothing}</td></tr>`;
+  <td class="number">${
+    mayChange
+      ? [acceptAction(each), removeAction(each)].map((action) => actionButton(action, holderName(each)))
+      : nothing
+  }</td></tr>`;
 
 // Changes ------------------------------------------------------------------------------------------------------------
 
@@ -155,14 +187,27 @@ function changes(allocation) {
   const others = allocation.places.filter((place) => !isOut(place));
   return html`<section class="card"><h2>${say('lending.changes')}</h2>
     <p>${say('lending.changes-how')}</p>
-    ${out.length ? html`<h3>${say('lending.taken-out')}</h3><ul class="loans-of">${out.map((place) => html`<li>
+    ${
+      out.length
+        ? html`<h3>${say('lending.taken-out')}</h3><ul class="loans-of">${out.map(
+            (place) => html`<li>
       <span class="grow">${placeInArea(place)}</span>
-      ${place.out_of_order ? html`<a href="#loans/places">${wordFor('place', 'broken')}</a>` : actionButton(
-        { name: 'put-back', text: say('lending.put-back'), act: () => move([place], true) }, placeName(place))}
-      </li>`)}</ul>` : nothing}
+      ${
+        place.out_of_order
+          ? html`<a href="#loans/places">${wordFor('place', 'broken')}</a>`
+          : actionButton(
+              { name: 'put-back', text: say('lending.put-back'), act: () => move([place], true) },
+              placeName(place),
+            )
+      }
+      </li>`,
+          )}</ul>`
+        : nothing
+    }
     <p class="row">
-      <button id="take-out" ?disabled=${!others.length} @click=${() => move(others, false)}>${
-        say('lending.take-out')}</button>
+      <button id="take-out" ?disabled=${!others.length} @click=${() => move(others, false)}>${say(
+        'lending.take-out',
+      )}</button>
       <button id="cancel" class="danger" @click=${cancel}>${say('lending.cancel')}</button></p></section>`;
 }
 
@@ -172,23 +217,41 @@ function changes(allocation) {
  */
 function move(places, putBack) {
   const text = say(putBack ? 'lending.put-back' : 'lending.take-out');
-  const choices = inGroups(places).flatMap((group) => group.places)
+  const choices = inGroups(places)
+    .flatMap((group) => group.places)
     .map((each) => ({ id: each.id, text: placeInArea(each) }));
-  open(() => form(text, html`
+  open(() =>
+    form(
+      text,
+      html`
     ${select(say('lending.place'), 'place', choices)}
     <p>${say(putBack ? 'lending.put-back-what' : 'lending.take-out-what')}</p>
-    ${publicReason()}`, {
-    text,
-    said: say(putBack ? 'lending.said-put-back' : 'lending.said-taken-out'),
-    send: (values) => change(`/v1/allocations/${state.id}:takeOut`,
-      { place_id: Number(values.place), put_back: putBack, reason: values.reason }),
-  }));
+    ${publicReason()}`,
+      {
+        text,
+        said: say(putBack ? 'lending.said-put-back' : 'lending.said-taken-out'),
+        send: (values) =>
+          change(`/v1/allocations/${state.id}:takeOut`, {
+            place_id: Number(values.place),
+            put_back: putBack,
+            reason: values.reason,
+          }),
+      },
+    ),
+  );
 }
 
-const cancel = () => open(() => form(say('lending.cancel'), html`
+const cancel = () =>
+  open(() =>
+    form(
+      say('lending.cancel'),
+      html`
   <p>${say('lending.cancel-what')}</p>
-  ${publicReason()}`, {
-  text: say('lending.cancel'),
-  said: say('lending.said-cancelled'),
-  send: (values) => change(`/v1/allocations/${state.id}:cancel`, { reason: values.reason }),
-}));
+  ${publicReason()}`,
+      {
+        text: say('lending.cancel'),
+        said: say('lending.said-cancelled'),
+        send: (values) => change(`/v1/allocations/${state.id}:cancel`, { reason: values.reason }),
+      },
+    ),
+  );

@@ -18,15 +18,23 @@ let known = [];
 
 /** @type {import('./part.js').Part} */
 export const allocations = {
-  read: async () => { known = (await ask('/v1/allocations')).allocations; },
+  read: async () => {
+    known = (await ask('/v1/allocations')).allocations;
+  },
   buttons: () => html`<a class="button" href="#loans/announce">${say('lending.announce')}</a>`,
   view() {
     const own = known.filter((each) => each.terms.branch === desk.branch);
     return html`
       <p class="lead">${say('lending.allocations-how')}</p>
-      ${loaded(() => table(say('lending.allocations'),
-    ['lending.title-field', 'staff.standing', 'lending.places', 'lending.tickets'], own.map(row)),
-  own.length ? '' : say('lending.no-allocations'))}`;
+      ${loaded(
+        () =>
+          table(
+            say('lending.allocations'),
+            ['lending.title-field', 'staff.standing', 'lending.places', 'lending.tickets'],
+            own.map(row),
+          ),
+        own.length ? '' : say('lending.no-allocations'),
+      )}`;
   },
 };
 
@@ -36,7 +44,8 @@ const row = (each) => html`<tr>
   <td class=${each.stage === 'AWAITS_NUMBER' ? 'overdue' : nothing}>${wordFor('stage', each.stage)}</td>
   <td>${each.place_count}</td><td>${each.ticket_count}</td>
   <td class="number"><a href="/draw/${each.id}">${say('lending.public-page')}<span class="unseen">: ${
-    each.terms.title}</span></a></td></tr>`;
+    each.terms.title
+  }</span></a></td></tr>`;
 
 /**
  * Returns an allocation's terms as label-value pairs, for the pre-announcement summary and the allocation page.
@@ -52,7 +61,9 @@ export const termFacts = (terms) => [
   ['lending.number', sourceFact(terms.number)],
   ['lending.substitute', sourceFact(terms.substitute)],
   ['lending.answer-hours', String(terms.answer_hours)],
-  ['lending.extension', terms.extension_days
-    ? count('lending.extension-count', terms.extension_days) : say('lending.no-extension')],
+  [
+    'lending.extension',
+    terms.extension_days ? count('lending.extension-count', terms.extension_days) : say('lending.no-extension'),
+  ],
   ['lending.note', terms.note],
 ];

@@ -42,7 +42,10 @@ export async function loadPlaces() {
   const { branch } = desk;
   /** @type {[Place[], import('./loan.js').Loan[], {allocations: Allocation[]}]} */
   const [places, loans, { allocations }] = await Promise.all([
-    branchPlaces(), all(`${path(branch)}/loans?page_size=2000`, 'loans'), ask('/v1/allocations')]);
+    branchPlaces(),
+    all(`${path(branch)}/loans?page_size=2000`, 'loans'),
+    ask('/v1/allocations'),
+  ]);
   if (branch === desk.branch) {
     state.branch = branch;
     state.groups = inGroups(places);
@@ -53,10 +56,16 @@ export async function loadPlaces() {
 
 /** Whether a place is available for the whole period. The API refuses an allocation with an already committed place. */
 function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
-  const promised = [...place.loan_ids.map((id) => state.loans.get(id)),
-    ...place.allocation_ids.map((id) => state.allocations.get(id))];
-  return !place.out_of_order && !promised.some((each) =>
-    each && each.last_day >= term.first_day && (!term.last_day || each.first_day <= term.last_day));
+  const promised = [
+    ...place.loan_ids.map((id) => state.loans.get(id)),
+    ...place.allocation_ids.map((id) => state.allocations.get(id)),
+  ];
+  return (
+    !place.out_of_order
+    && !promised.some(
+      (each) => each && each.last_day >= term.first_day && (!term.last_day || each.first_day <= term.last_day),
+    )
+  );
 }
 
 /**
@@ -64,14 +73,19 @@ function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
  * @param {Term} term
  * @returns {Group[]}
  */
-export const chosenGroups = (term) => (state.branch === desk.branch ? state.groups : [])
-  .map(({ name, places }) => (
-    { name, places: places.filter((each) => state.ticked.has(each.id) && isFree(each, term)) }))
-  .filter((group) => group.places.length);
+export const chosenGroups = (term) =>
+  (state.branch === desk.branch ? state.groups : [])
+    .map(({ name, places }) => ({
+      name,
+      places: places.filter((each) => state.ticked.has(each.id) && isFree(each, term)),
+    }))
+    .filter((group) => group.places.length);
 
 /** @param {Term} term */
-export const placeChoice = (term) => (state.groups.length ? state.groups.map((group) => groupChoice(group, term))
-  : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`);
+export const placeChoice = (term) =>
+  state.groups.length
+    ? state.groups.map((group) => groupChoice(group, term))
+    : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`;
 
 /** @param {Place[]} places */
 const tick = (places) => (/** @type {Event} */ event) => {
@@ -92,10 +106,18 @@ function groupChoice(group, term) {
           .checked=${ticked > 0 && ticked === free.length} .indeterminate=${ticked > 0 && ticked < free.length}
           @change=${tick(group.places)}>
         <span>${group.name}<br><small>${say('lending.ticked', { count: ticked, all: free.length })}${
-          others ? ` · ${say('lending.not-free', { count: others })}` : ''}</small></span></label>
+          others ? ` · ${say('lending.not-free', { count: others })}` : ''
+        }</small></span></label>
       <button type="button" class="quiet" aria-expanded=${isUnfolded} ?disabled=${!free.length}
-        @click=${() => { state.unfolded[isUnfolded ? 'delete' : 'add'](group.name); show(); }}>${
-        say('lending.one-by-one')}<span class="unseen">: ${group.name}</span></button></div>
-    ${isUnfolded ? html`<div class="singles" role="group" aria-label=${group.name}>${free.map((each) =>
-      box(each.label, `place-${each.id}`, state.ticked.has(each.id), tick([each])))}</div>` : nothing}</div>`;
+        @click=${() => {
+          state.unfolded[isUnfolded ? 'delete' : 'add'](group.name);
+          show();
+        }}>${say('lending.one-by-one')}<span class="unseen">: ${group.name}</span></button></div>
+    ${
+      isUnfolded
+        ? html`<div class="singles" role="group" aria-label=${group.name}>${free.map((each) =>
+            box(each.label, `place-${each.id}`, state.ticked.has(each.id), tick([each])),
+          )}</div>`
+        : nothing
+    }</div>`;
 }

@@ -10,7 +10,14 @@ import { termFacts } from './allocations.js';
 import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
 import { close, desk, open, show } from '../desk.js';
 import {
-  daysAfter, extensionField, facts, numberField, post, reservationsBox, termFields, termProblem,
+  daysAfter,
+  extensionField,
+  facts,
+  numberField,
+  post,
+  reservationsBox,
+  termFields,
+  termProblem,
 } from './loan-parts.js';
 import { momentField, momentOf, sourceFields, sourceOf } from './number-source.js';
 import { field, fields, form, select, valuesOf } from '../parts.js';
@@ -125,16 +132,28 @@ const what = () => html`
 const who = () => html`
   <section class="card"><h2>${say('lending.who')}</h2>
     ${select(say('lending.accounts'), 'accounts', [
-      { id: 'confirmed', text: say('lending.confirmed-only') }, { id: 'all', text: say('lending.all-accounts') }])}
-    <div role="status">${state.values.accounts === 'all'
-      ? html`<p class="small">${say('lending.all-accounts-risk')}</p>` : nobodyCanApply()}</div>
+      { id: 'confirmed', text: say('lending.confirmed-only') },
+      { id: 'all', text: say('lending.all-accounts') },
+    ])}
+    <div role="status">${
+      state.values.accounts === 'all'
+        ? html`<p class="small">${say('lending.all-accounts-risk')}</p>`
+        : nobodyCanApply()
+    }</div>
     ${field(say('lending.groups-field'), 'groups', '', { max: 1_100, hint: say('lending.everybody') })}
     <p class="small">${say('lending.weights-how')}</p>
-    ${Array.from({ length: state.weightRows }, (_, at) => html`<div class="pair">
+    ${Array.from(
+      { length: state.weightRows },
+      (_, at) => html`<div class="pair">
       ${field(`${say('staff.group')} ${at + 1}`, `group-${at}`, '', { max: 50, hint: say('staff.group-hint') })}
-      ${numberField(`${say('lending.weight')} ${at + 1}`, `weight-${at}`, 2, [1, weightMax])}</div>`)}
-    ${state.weightRows < groupsMax ? html`
-      <p><button type="button" id="add-weight" @click=${addWeight}>${say('lending.add-weight')}</button></p>` : nothing}
+      ${numberField(`${say('lending.weight')} ${at + 1}`, `weight-${at}`, 2, [1, weightMax])}</div>`,
+    )}
+    ${
+      state.weightRows < groupsMax
+        ? html`
+      <p><button type="button" id="add-weight" @click=${addWeight}>${say('lending.add-weight')}</button></p>`
+        : nothing
+    }
   </section>`;
 
 function addWeight() {
@@ -146,7 +165,8 @@ function addWeight() {
 function nobodyCanApply() {
   const ways = signInWays(show);
   return ways?.university === false && !ways.directory
-    ? html`<p class="alert no-applicants">${say('lending.no-university')}</p>` : nothing;
+    ? html`<p class="alert no-applicants">${say('lending.no-university')}</p>`
+    : nothing;
 }
 
 const when = () => html`
@@ -186,10 +206,15 @@ function termsOf(values) {
     note: values.note,
     branch: desk.branch,
     apply_until_time: at('deadline').toISOString(),
-    groups: values.groups.split(/[,，、]/).map((each) => each.trim()).filter(Boolean),
+    groups: values.groups
+      .split(/[,，、]/)
+      .map((each) => each.trim())
+      .filter(Boolean),
     unconfirmed_accounts: values.accounts === 'all',
-    weights: Array.from({ length: state.weightRows }, (_, row) => (
-      { group: values[`group-${row}`], weight: Number(values[`weight-${row}`]) })).filter((each) => each.group),
+    weights: Array.from({ length: state.weightRows }, (_, row) => ({
+      group: values[`group-${row}`],
+      weight: Number(values[`weight-${row}`]),
+    })).filter((each) => each.group),
     number: sourceOf('number', values, at('number-time')),
     substitute: sourceOf('substitute', values, at('substitute-time')),
     answer_hours: Number(values.answer_hours),
@@ -202,8 +227,9 @@ function termsOf(values) {
  * @param {Terms} terms
  */
 function problemOf(terms) {
-  const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time]
-    .map((each) => time(each).getTime());
+  const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time].map(
+    (each) => time(each).getTime(),
+  );
   const answered = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
   /** @type {[boolean, import('../../words.js').Text][]} */
   const problems = [
@@ -218,26 +244,39 @@ function problemOf(terms) {
 }
 
 /** @param {Group} group */
-const groupFact = ({ name, places }) => html`<p>${name}: ${places.length}${
-  places.length <= namedMax ? ` (${places.map((each) => each.label).join(', ')})` : ''}</p>`;
+const groupFact = ({ name, places }) =>
+  html`<p>${name}: ${places.length}${
+    places.length <= namedMax ? ` (${places.map((each) => each.label).join(', ')})` : ''
+  }</p>`;
 
 /** @param {Terms} terms @param {Group[]} groups */
-const summary = (terms, groups) => form(terms.title, html`
+const summary = (terms, groups) =>
+  form(
+    terms.title,
+    html`
   <p class="warning">${say('lending.is-final')}</p>
   ${terms.unconfirmed_accounts ? nothing : nobodyCanApply()}
-  ${date(time(terms.number.time)) >= terms.first_day ? html`
-    <p class="warning">${say('lending.begins-early')}</p>` : nothing}
+  ${
+    date(time(terms.number.time)) >= terms.first_day
+      ? html`
+    <p class="warning">${say('lending.begins-early')}</p>`
+      : nothing
+  }
   ${facts([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}
-  ${reservationsBox()}`, {
-  text: say('lending.announce-now'),
-  said: say('lending.said-announced'),
-  send: async (values) => {
-    const body = {
-      terms, place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
-      cancel_reservations: Boolean(values.cancel_reservations),
-    };
-    const { id } = await post('/v1/allocations', body);
-    close();
-    location.hash = `loans/allocations/${id}`;
-  },
-}, html`<button type="button" @click=${close}>${say('staff.back')}</button>`);
+  ${reservationsBox()}`,
+    {
+      text: say('lending.announce-now'),
+      said: say('lending.said-announced'),
+      send: async (values) => {
+        const body = {
+          terms,
+          place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
+          cancel_reservations: Boolean(values.cancel_reservations),
+        };
+        const { id } = await post('/v1/allocations', body);
+        close();
+        location.hash = `loans/allocations/${id}`;
+      },
+    },
+    html`<button type="button" @click=${close}>${say('staff.back')}</button>`,
+  );

@@ -14,7 +14,8 @@ export function applicationState({ status, leaving, answer_by_time: answerBy }) 
   if (leaving) {
     return [wordFor('left', leaving.why), leaving.reason].filter(Boolean).join(': ');
   }
-  return status === 'OFFERED' ? say('lending.offered-until', { time: deadlineName(answerBy) })
+  return status === 'OFFERED'
+    ? say('lending.offered-until', { time: deadlineName(answerBy) })
     : wordFor('ticket', status);
 }
 
@@ -22,12 +23,15 @@ export function applicationState({ status, leaving, answer_by_time: answerBy }) 
 export function acceptAction(application) {
   const { place } = application;
   return place && application.status === 'OFFERED'
-    ? { name: 'accept', text: say('lending.accept-for'), act: () => accept(application, place) } : undefined;
+    ? { name: 'accept', text: say('lending.accept-for'), act: () => accept(application, place) }
+    : undefined;
 }
 
 /** @param {Application} application @returns {Action | undefined} */
-export const removeAction = (application) => (application.leaving ? undefined
-  : { name: 'remove-ticket', text: say('lending.remove-ticket'), act: () => remove(application) });
+export const removeAction = (application) =>
+  application.leaving
+    ? undefined
+    : { name: 'remove-ticket', text: say('lending.remove-ticket'), act: () => remove(application) };
 
 /** @param {Application} application */
 const subject = (application) => html`
@@ -35,22 +39,42 @@ const subject = (application) => html`
     ${application.place ? html`<br>${placeInArea(application.place)}` : nothing}</p>`;
 
 /** @param {Application} application @param {import('./loan-parts.js').Place} place */
-const accept = (application, place) => open(() => form(say('lending.accept-for'), html`
+const accept = (application, place) =>
+  open(() =>
+    form(
+      say('lending.accept-for'),
+      html`
   ${subject(application)}
-  <p>${say('lending.accept-what')}</p>`, {
-  text: say('lending.accept'),
-  said: say('lending.said-lent', { name: holderName(application), place: placeName(place) }),
-  send: () => change(`/v1/allocations/${application.allocation_id}:accept`,
-    { user: String(application.user_id), place_id: place.id }),
-}));
+  <p>${say('lending.accept-what')}</p>`,
+      {
+        text: say('lending.accept'),
+        said: say('lending.said-lent', { name: holderName(application), place: placeName(place) }),
+        send: () =>
+          change(`/v1/allocations/${application.allocation_id}:accept`, {
+            user: String(application.user_id),
+            place_id: place.id,
+          }),
+      },
+    ),
+  );
 
 /** @param {Application} application */
-const remove = (application) => open(() => form(say('lending.remove-ticket'), html`
+const remove = (application) =>
+  open(() =>
+    form(
+      say('lending.remove-ticket'),
+      html`
   ${subject(application)}
   <p>${say('lending.remove-ticket-what')}</p>
-  ${publicReason()}`, {
-  text: say('lending.remove-ticket'),
-  said: say('lending.said-ticket-removed'),
-  send: (values) => change(`/v1/allocations/${application.allocation_id}:removeTicket`,
-    { ticket: application.ticket, reason: values.reason }),
-}));
+  ${publicReason()}`,
+      {
+        text: say('lending.remove-ticket'),
+        said: say('lending.said-ticket-removed'),
+        send: (values) =>
+          change(`/v1/allocations/${application.allocation_id}:removeTicket`, {
+            ticket: application.ticket,
+            reason: values.reason,
+          }),
+      },
+    ),
+  );

@@ -6,7 +6,14 @@ import { date, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { attempt, desk, open, path } from '../desk.js';
 import {
-  change, extensionField, inGroups, placeInArea, placeName, reservationsBox, termFields, termProblem,
+  change,
+  extensionField,
+  inGroups,
+  placeInArea,
+  placeName,
+  reservationsBox,
+  termFields,
+  termProblem,
 } from './loan-parts.js';
 import { form, reason } from '../parts.js';
 import { choosePerson, chosenPerson, who } from '../who.js';
@@ -17,21 +24,22 @@ import { choosePerson, chosenPerson, who } from '../who.js';
 export const branchPlaces = async () => (await ask(`${path(desk.branch)}/loanPlaces`)).places;
 
 /** @param {Place} place */
-export const placeState = (place) => (place.out_of_order ? 'broken'
-  : place.loan_ids.length ? 'lent' : place.allocation_ids.length ? 'aside' : 'free');
+export const placeState = (place) =>
+  place.out_of_order ? 'broken' : place.loan_ids.length ? 'lent' : place.allocation_ids.length ? 'aside' : 'free';
 
 /**
  * Opens the lending form with the currently free places. To lend another place for a later period, staff use the place
  * list.
  */
-export const lendAny = () => attempt(async () => {
-  const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
-  if (free.length) {
-    lend(free);
-  } else {
-    desk.problem = say('lending.none-free');
-  }
-});
+export const lendAny = () =>
+  attempt(async () => {
+    const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
+    if (free.length) {
+      lend(free);
+    } else {
+      desk.problem = say('lending.none-free');
+    }
+  });
 
 /**
  * Renders the cancel checkbox or the reason field, never both: users with cancelled reservations would see the reason.
@@ -42,14 +50,25 @@ const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? r
 export function lend(places) {
   const groups = inGroups(places);
   choosePerson(undefined);
-  open(() => form(say('lending.lend'), html`
+  open(() =>
+    form(
+      say('lending.lend'),
+      html`
     ${who()}
     <label class="field">${say('lending.place')}
-      <select name="place">${groups.map((group) => html`<optgroup label=${group.name}>${group.places.map((each) => html`
-        <option value=${each.id}>${placeInArea(each)}</option>`)}</optgroup>`)}</select></label>
+      <select name="place">${groups.map(
+        (group) =>
+          html`<optgroup label=${group.name}>${group.places.map(
+            (each) => html`
+        <option value=${each.id}>${placeInArea(each)}</option>`,
+          )}</optgroup>`,
+      )}</select></label>
     ${termFields(date(libraryNow()))}
     ${extensionField()}
-    ${reservationsOrReason()}`, { text: say('lending.lend-now'), send }));
+    ${reservationsOrReason()}`,
+      { text: say('lending.lend-now'), send },
+    ),
+  );
 }
 
 /** @param {Record<string, string>} values */
@@ -58,8 +77,12 @@ async function send(values) {
   desk.problem = user ? termProblem(values) : say('lending.whom-missing');
   if (user && !desk.problem) {
     const loan = await change('/v1/loans', {
-      place_id: Number(values.place), user: String(user.id), first_day: values.first_day, last_day: values.last_day,
-      extension_days: Number(values.extension_days), reason: values.reason,
+      place_id: Number(values.place),
+      user: String(user.id),
+      first_day: values.first_day,
+      last_day: values.last_day,
+      extension_days: Number(values.extension_days),
+      reason: values.reason,
       cancel_reservations: Boolean(values.cancel_reservations),
     });
     desk.said = say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) });

@@ -14,7 +14,10 @@ import { load } from '../view-state.js';
 /** @typedef {import('./part.js').Part} Part */
 
 const parts = /** @type {const} */ ([
-  ['#loans', 'lending.loans'], ['#loans/places', 'lending.places'], ['#loans/allocations', 'lending.allocations']]);
+  ['#loans', 'lending.loans'],
+  ['#loans/places', 'lending.places'],
+  ['#loans/allocations', 'lending.allocations'],
+]);
 
 /** @returns {{part: Part, tab: string, detail: string}} */
 function route() {
@@ -24,7 +27,8 @@ function route() {
     const part = name === 'announce' ? announcement : /^\d+$/.test(id) ? allocationPage : allocations;
     return { part, tab: '#loans/allocations', detail: id };
   }
-  return name === 'places' ? { part: loanPlaces, tab: '#loans/places', detail: '' }
+  return name === 'places'
+    ? { part: loanPlaces, tab: '#loans/places', detail: '' }
     : { part: loans, tab: '#loans', detail: name };
 }
 

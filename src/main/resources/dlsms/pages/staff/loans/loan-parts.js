@@ -80,12 +80,13 @@ export async function change(address, body = {}) {
 }
 
 /** @param {string} address @param {object} body */
-export const post = (address, body) => ask(address, { verb: 'POST', body }).catch((error) => {
-  if (error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS') {
-    error.message = say('lending.are-reserved', error.details); // the default message is about closing a seat
-  }
-  throw error;
-});
+export const post = (address, body) =>
+  ask(address, { verb: 'POST', body }).catch((error) => {
+    if (error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS') {
+      error.message = say('lending.are-reserved', error.details); // the default message is about closing a seat
+    }
+    throw error;
+  });
 
 export function changed() {
   if (desk.dialog) {
@@ -121,20 +122,25 @@ export const termFields = (first) => html`
  * @param {Record<string, string>} values
  */
 export const termProblem = ({ first_day: first, last_day: last }) =>
-  (last < first || last >= daysAfter(first, loanDaysMax)
-    ? say('lending.bad-term', { days: loanDaysMax, count: loanDaysMax }) : '');
+  last < first || last >= daysAfter(first, loanDaysMax)
+    ? say('lending.bad-term', { days: loanDaysMax, count: loanDaysMax })
+    : '';
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
-export const reservationsBox = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS'
-  ? box(say('lending.cancel-reservations'), 'cancel_reservations') : nothing);
+export const reservationsBox = () =>
+  desk.refusal === 'SEAT_HAS_RESERVATIONS' ? box(say('lending.cancel-reservations'), 'cancel_reservations') : nothing;
 
 /**
  * Renders a list of labels and values, omitting rows without a value.
  * @param {[Text, Drawn | string][]} rows
  */
 export const facts = (rows) => html`
-  <dl class="facts">${rows.filter(([, fact]) => fact).map(([name, fact]) => html`
-    <div><dt>${say(name)}</dt><dd>${fact}</dd></div>`)}</dl>`;
+  <dl class="facts">${rows
+    .filter(([, fact]) => fact)
+    .map(
+      ([name, fact]) => html`
+    <div><dt>${say(name)}</dt><dd>${fact}</dd></div>`,
+    )}</dl>`;
 
 /**
  * Renders a group of filter buttons, one of which is active.
@@ -144,9 +150,13 @@ export const facts = (rows) => html`
  * @param {(choice: string) => void} choose
  */
 export const filters = (list, choices, chosen, choose) => html`
-  <div class="scopes" role="group" aria-label=${say('lending.filter')}>${choices.map((each) => html`
-    <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${
-      wordFor(list, each)}</button>`)}</div>`;
+  <div class="scopes" role="group" aria-label=${say('lending.filter')}>${choices.map(
+    (each) => html`
+    <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${wordFor(
+      list,
+      each,
+    )}</button>`,
+  )}</div>`;
 
 /**
  * Renders a table with an extra last column for buttons.
@@ -254,7 +264,11 @@ export class Listing {
     const found = say(this.more ? 'lending.shown-first' : 'lending.shown-all', { count: this.items.length });
     return html`<div class="row list-end" aria-busy=${this.loaded !== this.address}>
       <p class="small" role="status">${!this.isKnown ? '' : this.items.length ? found : none}</p>
-      ${this.isKnown && this.more ? html`
-        <button id="more" @click=${() => this.refresh(this.more)}>${say('staff.more')}</button>` : nothing}</div>`;
+      ${
+        this.isKnown && this.more
+          ? html`
+        <button id="more" @click=${() => this.refresh(this.more)}>${say('staff.more')}</button>`
+          : nothing
+      }</div>`;
   }
 }

@@ -7,7 +7,16 @@ import { all, areaName, attempt, desk, open, path, seatName, seats, show } from 
 import { branchPlaces, lend, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';
 import {
-  change, changed, filters, holderName, inGroups, placeInArea, placeName, publicReason, termName, wordFor,
+  change,
+  changed,
+  filters,
+  holderName,
+  inGroups,
+  placeInArea,
+  placeName,
+  publicReason,
+  termName,
+  wordFor,
 } from './loan-parts.js';
 import { areaChoices, box, form, select, value } from '../parts.js';
 import { loaded } from '../view-state.js';
@@ -51,15 +60,23 @@ export const loanPlaces = {
 
 function list() {
   const query = plain(state.query);
-  const fits = (/** @type {Place} */ place) => ['all', placeState(place)].includes(state.filter)
+  const fits = (/** @type {Place} */ place) =>
+    ['all', placeState(place)].includes(state.filter)
     && (plain(place.label).includes(query) || plain(areaName(place.area)).includes(query));
-  const found = state.groups.map((group) => ({ group, places: group.places.filter(fits) }))
+  const found = state.groups
+    .map((group) => ({ group, places: group.places.filter(fits) }))
     .filter(({ places }) => places.length);
   return html`
     <label class="field search">${say('lending.find-place')}
       <input type="search" .value=${state.query}
-        @input=${(/** @type {Event} */ event) => { state.query = value(event); show(); }}></label>
-    ${filters('place', ['all', ...states], state.filter, (each) => { state.filter = each; show(); })}
+        @input=${(/** @type {Event} */ event) => {
+          state.query = value(event);
+          show();
+        }}></label>
+    ${filters('place', ['all', ...states], state.filter, (each) => {
+      state.filter = each;
+      show();
+    })}
     ${found.map(({ group, places }) => card(group, places))}
     <p class="small" role="status">${found.length ? '' : say('lending.no-place-found')}</p>`;
 }
@@ -68,88 +85,150 @@ function list() {
 function card(group, found) {
   const isWhole = state.whole.has(group.name);
   const free = found.filter((place) => placeState(place) === 'free');
-  const counts = states.map((each) =>
-    `${wordFor('place', each)}: ${group.places.filter((place) => placeState(place) === each).length}`);
+  const counts = states.map(
+    (each) => `${wordFor('place', each)}: ${group.places.filter((place) => placeState(place) === each).length}`,
+  );
   return html`<section class="card area-card">
     <div class="row"><h2 class="grow">${group.name}<small>${counts.join(' · ')}</small></h2>
-      ${free.length > 1 ? html`<button class="quiet" data-does="remove-free" @click=${() => remove(free)}>${
-        say('lending.remove-free')}<span class="unseen">: ${group.name}</span></button>` : nothing}</div>
-    <ul class="chips">${(isWhole ? found : found.slice(0, shownMax)).map((place) => html`<li>
+      ${
+        free.length > 1
+          ? html`<button class="quiet" data-does="remove-free" @click=${() => remove(free)}>${say(
+              'lending.remove-free',
+            )}<span class="unseen">: ${group.name}</span></button>`
+          : nothing
+      }</div>
+    <ul class="chips">${(isWhole ? found : found.slice(0, shownMax)).map(
+      (place) => html`<li>
       <button class="seat-chip ${placeState(place)}" data-place=${place.label} @click=${() => openPlace(place)}>
-        ${place.label} <small>${wordFor('place', placeState(place))}</small></button></li>`)}</ul>
-    ${found.length > shownMax ? html`<button class="quiet" aria-expanded=${isWhole}
-      @click=${() => { state.whole[isWhole ? 'delete' : 'add'](group.name); show(); }}>${
-      isWhole ? say('lending.show-fewer') : say('lending.show-all', { count: found.length })}</button>` : nothing}
+        ${place.label} <small>${wordFor('place', placeState(place))}</small></button></li>`,
+    )}</ul>
+    ${
+      found.length > shownMax
+        ? html`<button class="quiet" aria-expanded=${isWhole}
+      @click=${() => {
+        state.whole[isWhole ? 'delete' : 'add'](group.name);
+        show();
+      }}>${isWhole ? say('lending.show-fewer') : say('lending.show-all', { count: found.length })}</button>`
+        : nothing
+    }
   </section>`;
 }
 
 // One place ----------------------------------------------------------------------------------------------------------
 
 /** @param {Place} place */
-const openPlace = (place) => attempt(async () => {
-  /** @type {Loan[]} */
-  const found = await all(`${path(desk.branch)}/loans?query=${encodeURIComponent(place.label)}`, 'loans');
-  const loans = found.filter((each) => each.place.id === place.id);
-  open(() => form(placeInArea(place), html`
+const openPlace = (place) =>
+  attempt(async () => {
+    /** @type {Loan[]} */
+    const found = await all(`${path(desk.branch)}/loans?query=${encodeURIComponent(place.label)}`, 'loans');
+    const loans = found.filter((each) => each.place.id === place.id);
+    open(() =>
+      form(
+        placeInArea(place),
+        html`
     <p>${wordFor('place-is', placeState(place))} ${place.allocation_ids.map(allocationLink)}</p>
-    ${loans.length ? html`<ul class="loans-of">${loans.map((each) => html`<li>
+    ${
+      loans.length
+        ? html`<ul class="loans-of">${loans.map(
+            (each) => html`<li>
       <button type="button" class="quiet" @click=${() => openLoan(each)}>${holderName(each)}</button>
-      <span class="grow">${termName(each)}</span></li>`)}</ul>` : nothing}`,
-  undefined, html`
-    ${place.out_of_order ? html`
+      <span class="grow">${termName(each)}</span></li>`,
+          )}</ul>`
+        : nothing
+    }`,
+        undefined,
+        html`
+    ${
+      place.out_of_order
+        ? html`
       <button type="button" data-does="repair" @click=${() => repair(place)}>${say('lending.repaired')}</button>`
-    : html`
+        : html`
       <button type="button" data-does="lend" @click=${() => lend([place])}>${say('lending.lend')}</button>
-      <button type="button" data-does="break" @click=${() => markBroken(place, loans)}>${
-        wordFor('place', 'broken')}</button>`}
-    ${loans.length || place.allocation_ids.length ? nothing : html`
-      <button type="button" class="danger" @click=${() => remove([place])}>${say('staff.remove')}</button>`}`));
-});
+      <button type="button" data-does="break" @click=${() => markBroken(place, loans)}>${wordFor(
+        'place',
+        'broken',
+      )}</button>`
+    }
+    ${
+      loans.length || place.allocation_ids.length
+        ? nothing
+        : html`
+      <button type="button" class="danger" @click=${() => remove([place])}>${say('staff.remove')}</button>`
+    }`,
+      ),
+    );
+  });
 
 /** @param {Place} place @param {object} body */
 const setOutOfOrder = (place, body) => change(`/v1/loanPlaces/${place.id}:setOutOfOrder`, body);
 
 /** @param {Place} place */
-const repair = (place) => attempt(() => setOutOfOrder(place, { out_of_order: false }),
-  say('lending.said-repaired', { place: placeName(place) }));
+const repair = (place) =>
+  attempt(
+    () => setOutOfOrder(place, { out_of_order: false }),
+    say('lending.said-repaired', { place: placeName(place) }),
+  );
 
 /** @param {Place} place @param {Loan[]} loans */
-const markBroken = (place, loans) => open(() => form(`${wordFor('place', 'broken')}: ${placeName(place)}`, html`
+const markBroken = (place, loans) =>
+  open(() =>
+    form(
+      `${wordFor('place', 'broken')}: ${placeName(place)}`,
+      html`
   <p>${say('lending.broken-what')}</p>
   ${place.seat_id ? html`<p class="alert">${say('lending.broken-seat')}</p>` : nothing}
-  ${loans.filter((each) => each.state !== 'OVER').map((each) => html`
-    <p class="alert">${say('lending.broken-ends', { name: holderName(each) })}</p>`)}
-  ${publicReason()}`, {
-  text: say('lending.mark-broken'),
-  said: say('lending.said-broken', { place: placeName(place) }),
-  send: (values) => setOutOfOrder(place, { out_of_order: true, reason: values.reason }),
-}));
+  ${loans
+    .filter((each) => each.state !== 'OVER')
+    .map(
+      (each) => html`
+    <p class="alert">${say('lending.broken-ends', { name: holderName(each) })}</p>`,
+    )}
+  ${publicReason()}`,
+      {
+        text: say('lending.mark-broken'),
+        said: say('lending.said-broken', { place: placeName(place) }),
+        send: (values) => setOutOfOrder(place, { out_of_order: true, reason: values.reason }),
+      },
+    ),
+  );
 
 /** @param {Place[]} places */
-const remove = (places) => open(() => form(say('staff.remove'), html`
-  <p>${count('lending.remove', places.length,
-    { first: placeName(places[0]), last: placeName(places[places.length - 1]) })}</p>`, {
-  text: say('staff.remove'),
-  send: async () => {
-    let kept = 0;
-    for (const place of places) {
-      try {
-        await ask(`/v1/loanPlaces/${place.id}`, { verb: 'DELETE' });
-      } catch (error) {
-        // An unknown place was removed by an earlier attempt.
-        // A free place can't be removed if past loans refer to it.
-        const reason = error instanceof Problem ? error.reason : '';
-        if (reason === 'PLACE_IN_USE' && places.length > 1) {
-          kept += 1;
-        } else if (reason !== 'LOAN_PLACE_UNKNOWN') {
-          throw error;
-        }
-      }
-    }
-    changed();
-    desk.said = say(kept ? 'lending.said-some-removed' : 'lending.said-removed', { count: places.length - kept, kept });
-  },
-}));
+const remove = (places) =>
+  open(() =>
+    form(
+      say('staff.remove'),
+      html`
+  <p>${count('lending.remove', places.length, {
+    first: placeName(places[0]),
+    last: placeName(places[places.length - 1]),
+  })}</p>`,
+      {
+        text: say('staff.remove'),
+        send: async () => {
+          let kept = 0;
+          for (const place of places) {
+            try {
+              await ask(`/v1/loanPlaces/${place.id}`, { verb: 'DELETE' });
+            } catch (error) {
+              // An unknown place was removed by an earlier attempt.
+              // A free place can't be removed if past loans refer to it.
+              const reason = error instanceof Problem ? error.reason : '';
+              if (reason === 'PLACE_IN_USE' && places.length > 1) {
+                kept += 1;
+              } else if (reason !== 'LOAN_PLACE_UNKNOWN') {
+                throw error;
+              }
+            }
+          }
+          changed();
+          desk.said = say(kept ? 'lending.said-some-removed' : 'lending.said-removed', {
+            count: places.length - kept,
+            kept,
+          });
+        },
+      },
+    ),
+  );
 
 // New places ---------------------------------------------------------------------------------------------------------
 
@@ -163,12 +242,21 @@ function add() {
     show();
   };
   const kinds = ['LOCKER', 'CARREL', 'SEAT'].map((id) => ({ id, text: wordFor('kinds', id) }));
-  open(() => form(say('lending.add-places'), html`
+  open(() =>
+    form(
+      say('lending.add-places'),
+      html`
     ${select(say('lending.kind'), 'kind', kinds, wish.kind, set('kind'))}
-    ${wish.kind === 'SEAT' ? html`
+    ${
+      wish.kind === 'SEAT'
+        ? html`
       ${select(say('staff.area'), 'seats-area', areaChoices(), wish.area, set('area'))}
-      ${seatBoxes(seats(wish.area).filter((seat) => !taken.has(seat.id)))}` : labelFields([...areas])}`,
-  { text: say('staff.add'), send: sendPlaces }));
+      ${seatBoxes(seats(wish.area).filter((seat) => !taken.has(seat.id)))}`
+        : labelFields([...areas])
+    }`,
+      { text: say('staff.add'), send: sendPlaces },
+    ),
+  );
 }
 
 /** @param {string[]} areas the suggestions for the area field */
@@ -187,12 +275,18 @@ const seatBoxes = (those) => html`
 
 /** @param {Record<string, string>} values */
 async function sendPlaces(values) {
-  const ids = Object.keys(values).filter((name) => name.startsWith('seat-')).map((name) => Number(name.slice(5)));
+  const ids = Object.keys(values)
+    .filter((name) => name.startsWith('seat-'))
+    .map((name) => Number(name.slice(5)));
   if (values.kind === 'SEAT' && !ids.length) {
     desk.problem = say('lending.place-missing');
     return;
   }
-  const { added, skipped } = await change(`${path(desk.branch)}/loanPlaces`,
-    { kind: values.kind, area: values.area, labels: values.labels, seat_ids: ids });
+  const { added, skipped } = await change(`${path(desk.branch)}/loanPlaces`, {
+    kind: values.kind,
+    area: values.area,
+    labels: values.labels,
+    seat_ids: ids,
+  });
   desk.said = say(skipped ? 'lending.said-some-added' : 'lending.said-added', { added, skipped });
 }

@@ -5,7 +5,16 @@ import { calendarDay, date, time } from '../../times.js';
 import { say } from '../../words.js';
 import { attempt, desk, may, open, show } from '../desk.js';
 import {
-  change, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
+  change,
+  daysAfter,
+  facts,
+  holderName,
+  momentName,
+  placeInArea,
+  placeName,
+  publicReason,
+  termName,
+  wordFor,
 } from './loan-parts.js';
 import { box, field, form } from '../parts.js';
 
@@ -37,8 +46,10 @@ export function keyState(loan) {
 }
 
 /** @param {Loan} loan */
-export const loanState = (loan) => (loan.ended_time
-  ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) }) : wordFor('loan', loan.state));
+export const loanState = (loan) =>
+  loan.ended_time
+    ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) })
+    : wordFor('loan', loan.state);
 
 /**
  * Returns the most likely next action for a loan at the desk.
@@ -56,8 +67,11 @@ export function nextAction(loan) {
 const takeBack = (loan) => ({
   name: 'take-back',
   text: say(loan.is_code ? 'lending.code-changed' : 'lending.key-back'),
-  act: () => attempt(() => post(loan, 'takeBack'),
-    say(loan.is_code ? 'lending.said-code-changed' : 'lending.said-key-back', names(loan))),
+  act: () =>
+    attempt(
+      () => post(loan, 'takeBack'),
+      say(loan.is_code ? 'lending.said-code-changed' : 'lending.said-key-back', names(loan)),
+    ),
 });
 
 /** @param {Loan} loan @returns {Action[]} */
@@ -81,29 +95,40 @@ function actions(loan) {
  * @param {Action | undefined} action
  * @param {string} [subject] distinguishes the buttons of a list for screen readers
  */
-export const actionButton = (action, subject) => (action ? html`
+export const actionButton = (action, subject) =>
+  action
+    ? html`
   <button type="button" data-does=${action.name} class=${action.name === 'end' ? 'danger' : nothing}
     aria-label=${subject ? `${action.text}: ${subject}` : nothing} @click=${action.act}>${action.text}</button>`
-  : nothing);
+    : nothing;
 
 /** @param {Loan} loan */
 export function openLoan(loan) {
-  open(() => form(placeInArea(loan.place), facts([
-    ['lending.holder', [holderName(loan), loan.student_id].filter(Boolean).join(' · ')],
-    ['lending.term', termName(loan)],
-    ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
-    ['lending.key', loan.key_time ? `${keyState(loan)} · ${momentName(loan.key_time)}` : keyState(loan)],
-    ['lending.reminded', loan.remind_times.map(momentName).join('; ')],
-    ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],
-  ]), undefined, html`${actions(loan).map((each) => actionButton(each))}`));
+  open(() =>
+    form(
+      placeInArea(loan.place),
+      facts([
+        ['lending.holder', [holderName(loan), loan.student_id].filter(Boolean).join(' · ')],
+        ['lending.term', termName(loan)],
+        ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
+        ['lending.key', loan.key_time ? `${keyState(loan)} · ${momentName(loan.key_time)}` : keyState(loan)],
+        ['lending.reminded', loan.remind_times.map(momentName).join('; ')],
+        ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],
+      ]),
+      undefined,
+      html`${actions(loan).map((each) => actionButton(each))}`,
+    ),
+  );
   // Focus the close button, so that a scanner's second Enter can't mark the key as returned.
   /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
 }
 
 /** @param {number} id */
-export const allocationLink = (id) => (may('manage') ? html`
+export const allocationLink = (id) =>
+  may('manage')
+    ? html`
   <a href="#loans/allocations/${id}">${say('lending.allocation-number', { number: id })}</a>`
-  : say('lending.allocation-number', { number: id }));
+    : say('lending.allocation-number', { number: id });
 
 /** @param {Loan} loan */
 const subject = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.student_id}</small><br>
@@ -112,65 +137,112 @@ const subject = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.stude
 /** @param {Loan} loan */
 function handOver(loan) {
   let isCode = loan.is_code;
-  open(() => form(say('lending.hand-over'), html`
+  open(() =>
+    form(
+      say('lending.hand-over'),
+      html`
     ${subject(loan)}
-    ${isCode ? html`<p>${say('lending.code-how')}</p>`
-      : field(say('lending.key-number'), 'key', '', { max: keyCharsMax, focus: true })}
-    ${box(say('lending.is-code'), 'is_code', isCode, () => { isCode = !isCode; show(); })}
-    ${loan.allocation_id ? html`<p class="small">${say('lending.key-settles')}</p>` : nothing}`, {
-    text: say('lending.hand-over-now'),
-    send: async (values) => {
-      const now = await post(loan, 'handOver', { key: values.key, is_code: isCode });
-      // The holder may have moved up to another place since the list was loaded.
-      if (now.place.id === loan.place.id) {
-        desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan));
-      } else {
-        desk.problem = say('lending.has-moved', names(now));
-      }
-    },
-  }));
+    ${
+      isCode
+        ? html`<p>${say('lending.code-how')}</p>`
+        : field(say('lending.key-number'), 'key', '', { max: keyCharsMax, focus: true })
+    }
+    ${box(say('lending.is-code'), 'is_code', isCode, () => {
+      isCode = !isCode;
+      show();
+    })}
+    ${loan.allocation_id ? html`<p class="small">${say('lending.key-settles')}</p>` : nothing}`,
+      {
+        text: say('lending.hand-over-now'),
+        send: async (values) => {
+          const now = await post(loan, 'handOver', { key: values.key, is_code: isCode });
+          // The holder may have moved up to another place since the list was loaded.
+          if (now.place.id === loan.place.id) {
+            desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan));
+          } else {
+            desk.problem = say('lending.has-moved', names(now));
+          }
+        },
+      },
+    ),
+  );
 }
 
 /** @param {Loan} loan */
-const lose = (loan) => open(() => form(say('lending.key-lost'), html`
-  ${subject(loan)}<p>${say('lending.key-lost-what')}</p>`, {
-  text: say('lending.key-lost'),
-  said: say('lending.said-key-lost', names(loan)),
-  send: () => post(loan, 'takeBack', { lost: true }),
-}));
+const lose = (loan) =>
+  open(() =>
+    form(
+      say('lending.key-lost'),
+      html`
+  ${subject(loan)}<p>${say('lending.key-lost-what')}</p>`,
+      {
+        text: say('lending.key-lost'),
+        said: say('lending.said-key-lost', names(loan)),
+        send: () => post(loan, 'takeBack', { lost: true }),
+      },
+    ),
+  );
 
 /** @param {Loan} loan */
-const extend = (loan) => open(() => form(say('lending.extend'), html`
+const extend = (loan) =>
+  open(() =>
+    form(
+      say('lending.extend'),
+      html`
   ${subject(loan)}
   <p>${say('lending.extend-what', { day: calendarDay(loan.extend_until_day) })}</p>
   <label class="field">${say('lending.last-day')}
     <input name="last_day" type="date" required value=${loan.extend_until_day} min=${daysAfter(loan.last_day, 1)}
-      max=${loan.extend_until_day}></label>`, {
-  text: say('lending.extend'),
-  said: say('lending.said-extended', names(loan)),
-  send: (values) => post(loan, 'extend', { last_day: values.last_day }),
-}));
+      max=${loan.extend_until_day}></label>`,
+      {
+        text: say('lending.extend'),
+        said: say('lending.said-extended', names(loan)),
+        send: (values) => post(loan, 'extend', { last_day: values.last_day }),
+      },
+    ),
+  );
 
 /** @param {Loan} loan */
 const consequence = (loan) => html`<p>${say(loan.allocation_id ? 'lending.ends-for-next' : 'lending.ends-now')}</p>`;
 
 /** @param {Loan} loan */
-const giveBack = (loan) => open(() => form(say('lending.give-back'), html`
+const giveBack = (loan) =>
+  open(() =>
+    form(
+      say('lending.give-back'),
+      html`
   ${subject(loan)}${consequence(loan)}
-  ${loan.key_state === 'OUT' ? html`
-    <p class="warning">${say(loan.is_code ? 'lending.with-code' : 'lending.with-key')}</p>` : nothing}`, {
-  text: say('lending.give-back-now'),
-  said: say('lending.said-ended', names(loan)),
-  send: () => post(loan, 'end', { at_desk: true }),
-}));
+  ${
+    loan.key_state === 'OUT'
+      ? html`
+    <p class="warning">${say(loan.is_code ? 'lending.with-code' : 'lending.with-key')}</p>`
+      : nothing
+  }`,
+      {
+        text: say('lending.give-back-now'),
+        said: say('lending.said-ended', names(loan)),
+        send: () => post(loan, 'end', { at_desk: true }),
+      },
+    ),
+  );
 
 /** @param {Loan} loan */
-const end = (loan) => open(() => form(say('lending.end'), html`
+const end = (loan) =>
+  open(() =>
+    form(
+      say('lending.end'),
+      html`
   ${subject(loan)}${consequence(loan)}
   ${loan.key_state === 'OUT' ? html`<p>${say('lending.key-stays-out')}</p>` : nothing}
-  ${loan.allocation_id ? publicReason()
-    : field(say('staff.reason'), 'reason', '', { isNeeded: true, hint: say('staff.reason-hint') })}`, {
-  text: say('lending.end'),
-  said: say('lending.said-ended', names(loan)),
-  send: (values) => post(loan, 'end', { reason: values.reason }),
-}));
+  ${
+    loan.allocation_id
+      ? publicReason()
+      : field(say('staff.reason'), 'reason', '', { isNeeded: true, hint: say('staff.reason-hint') })
+  }`,
+      {
+        text: say('lending.end'),
+        said: say('lending.said-ended', names(loan)),
+        send: (values) => post(loan, 'end', { reason: values.reason }),
+      },
+    ),
+  );

@@ -12,8 +12,11 @@ import { loaded } from '../view-state.js';
 /** @typedef {import('./loan.js').Loan} Loan */
 
 /** @type {Listing<Loan>} */
-const list = new Listing('loans', 'CURRENT', (filter) =>
-  `${path(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`);
+const list = new Listing(
+  'loans',
+  'CURRENT',
+  (filter) => `${path(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`,
+);
 
 /** @type {import('./part.js').Part} */
 export const loans = {
@@ -28,10 +31,19 @@ export const loans = {
   view: () => html`
     ${list.search(say('lending.find-loan'), openLoan)}
     ${filters('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.choose(each))}
-    ${loaded(() => html`
-      ${list.isKnown && list.items.length ? table(say('lending.loans'),
-        ['lending.holder', 'lending.place', 'lending.term', 'lending.key'], list.items.map(row)) : nothing}
-      ${list.end(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`)}`,
+    ${loaded(
+      () => html`
+      ${
+        list.isKnown && list.items.length
+          ? table(
+              say('lending.loans'),
+              ['lending.holder', 'lending.place', 'lending.term', 'lending.key'],
+              list.items.map(row),
+            )
+          : nothing
+      }
+      ${list.end(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`,
+    )}`,
 };
 
 /** @param {Loan} loan */
@@ -44,13 +56,34 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
   <td class="number">${actionButton(nextAction(loan), placeName(loan.place))}</td></tr>`;
 
 /** Exports all loans that match the search and the filter, including those that are not shown yet. */
-const saveList = () => attempt(async () => {
-  /** @type {Loan[]} */
-  const found = await all(`${list.address}&page_size=2000`, 'loans');
-  /** @type {import('../../words.js').Text[]} */
-  const titles = ['staff.name', 'staff.id', 'staff.area', 'lending.kind', 'lending.place', 'lending.first-day',
-    'lending.last-day', 'staff.standing', 'lending.key'];
-  save('loans.xlsx', [titles.map((each) => say(each)), ...found.map((loan) => [
-    holderName(loan), loan.student_id, areaName(loan.place.area), wordFor('kind', loan.place.kind), loan.place.label,
-    loan.first_day, loan.last_day, loanState(loan), keyState(loan)])]);
-});
+const saveList = () =>
+  attempt(async () => {
+    /** @type {Loan[]} */
+    const found = await all(`${list.address}&page_size=2000`, 'loans');
+    /** @type {import('../../words.js').Text[]} */
+    const titles = [
+      'staff.name',
+      'staff.id',
+      'staff.area',
+      'lending.kind',
+      'lending.place',
+      'lending.first-day',
+      'lending.last-day',
+      'staff.standing',
+      'lending.key',
+    ];
+    save('loans.xlsx', [
+      titles.map((each) => say(each)),
+      ...found.map((loan) => [
+        holderName(loan),
+        loan.student_id,
+        areaName(loan.place.area),
+        wordFor('kind', loan.place.kind),
+        loan.place.label,
+        loan.first_day,
+        loan.last_day,
+        loanState(loan),
+        keyState(loan),
+      ]),
+    ]);
+  });

@@ -22,8 +22,12 @@ export function numberEntry(allocation, entries) {
   const source = decidingSource(allocation);
   const substituteTime = momentName(allocation.terms.substitute.time);
   return html`<section class="card number-entry"><h2>${say('lending.enter-number')}</h2>
-    ${allocation.substituted ? html`
-      <p class="warning substituted">${say('lending.is-substituted')}</p>` : nothing}
+    ${
+      allocation.substituted
+        ? html`
+      <p class="warning substituted">${say('lending.is-substituted')}</p>`
+        : nothing
+    }
     <p>${say('lending.look-up')} ${sourceLink(source)} · ${momentName(source.time)}</p>
     <form @submit=${(/** @type {SubmitEvent} */ event) => enter(allocation, event)}>
       <label class="field">
@@ -32,11 +36,18 @@ export function numberEntry(allocation, entries) {
       <p><button class="main">${say('lending.enter-now')}</button></p>
     </form>
     <div role="status">${advice(entries)}</div>
-    ${entries.length ? html`<ul class="entries">${entries.map((each) => html`<li>
+    ${
+      entries.length
+        ? html`<ul class="entries">${entries.map(
+            (each) => html`<li>
       ${each.user_name} · ${momentName(each.time)}
-      ${each.number ? html`<code class="device-key">${each.number}</code>` : nothing}</li>`)}</ul>` : nothing}
-    <p class="small">${allocation.substituted ? say('lending.substitute-late')
-      : say('lending.number-late', { time: substituteTime })}</p>
+      ${each.number ? html`<code class="device-key">${each.number}</code>` : nothing}</li>`,
+          )}</ul>`
+        : nothing
+    }
+    <p class="small">${
+      allocation.substituted ? say('lending.substitute-late') : say('lending.number-late', { time: substituteTime })
+    }</p>
   </section>`;
 }
 
@@ -61,8 +72,10 @@ function enter(allocation, event) {
       desk.problem = say('lending.other-round');
       return;
     }
-    const { drawn } = await change(`/v1/allocations/${allocation.id}:enterNumber`,
-      { number, substitute: allocation.substituted });
+    const { drawn } = await change(`/v1/allocations/${allocation.id}:enterNumber`, {
+      number,
+      substitute: allocation.substituted,
+    });
     filled.reset();
     desk.said = say(drawn ? 'lending.said-drawn' : 'lending.said-entered');
   });

@@ -49,11 +49,14 @@ export function isOtherRound(source, /** @type {string} */ pasted) {
  * @param {string | undefined} text
  */
 export const momentOf = (text = '') =>
-  (/^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined);
+  /^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined;
 
 /** @param {string} label @param {string} name @param {Date | undefined} proposed */
-export const momentField = (label, name, proposed) => field(label, name,
-  proposed ? `${date(proposed)}T${timeOfDay(proposed)}` : '', { type: 'datetime-local', isNeeded: true });
+export const momentField = (label, name, proposed) =>
+  field(label, name, proposed ? `${date(proposed)}T${timeOfDay(proposed)}` : '', {
+    type: 'datetime-local',
+    isNeeded: true,
+  });
 
 /**
  * Returns the number source that the form describes.
@@ -62,10 +65,15 @@ export const momentField = (label, name, proposed) => field(label, name,
  * @param {Date} time
  * @returns {Source}
  */
-export const sourceOf = (name, values, time) => (values[`${name}-from`] === 'lottery' ? {
-  name: values[`${name}-name`], url: values[`${name}-url`], time: time.toISOString(),
-  count: Number(values[`${name}-count`]),
-} : drandRound(time));
+export const sourceOf = (name, values, time) =>
+  values[`${name}-from`] === 'lottery'
+    ? {
+        name: values[`${name}-name`],
+        url: values[`${name}-url`],
+        time: time.toISOString(),
+        count: Number(values[`${name}-count`]),
+      }
+    : drandRound(time);
 
 /**
  * @param {string} name
@@ -75,13 +83,20 @@ export const sourceOf = (name, values, time) => (values[`${name}-from`] === 'lot
 export function sourceFields(name, values, proposed) {
   const time = momentOf(values[`${name}-time`]);
   const choices = [
-    { id: 'drand', text: say('lending.from-drand') }, { id: 'lottery', text: say('lending.from-lottery') }];
+    { id: 'drand', text: say('lending.from-drand') },
+    { id: 'lottery', text: say('lending.from-lottery') },
+  ];
   return html`
     <div class="pair">${select(say('lending.source'), `${name}-from`, choices)}
       ${momentField(say('lending.number-time'), `${name}-time`, proposed)}</div>
-    ${values[`${name}-from`] === 'lottery' ? lotteryFields(name) : time ? html`
+    ${
+      values[`${name}-from`] === 'lottery'
+        ? lotteryFields(name)
+        : time
+          ? html`
       <p class="small" data-round=${name}>${say('lending.drand-round', { name: drandRound(time).name })}</p>`
-      : nothing}`;
+          : nothing
+    }`;
 }
 
 /** @param {string} name */
@@ -98,5 +113,7 @@ export const sourceLink = (source) => html`
   <a href=${source.url} target="_blank" rel="noopener noreferrer">${source.name}</a>`;
 
 /** @param {Source} source */
-export const sourceFact = (source) => html`${sourceLink(source)} · ${momentName(source.time)}${
-  source.count ? ` · ${say('lending.numbers', { count: source.count })}` : ''}`;
+export const sourceFact = (source) =>
+  html`${sourceLink(source)} · ${momentName(source.time)}${
+    source.count ? ` · ${say('lending.numbers', { count: source.count })}` : ''
+  }`;

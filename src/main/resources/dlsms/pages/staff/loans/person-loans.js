@@ -18,22 +18,33 @@ const shownMax = 3;
 export async function loadLent(user) {
   /** @type {[Lent, Lent, {allocations: import('./allocations.js').Allocation[]}]} */
   const [{ loans }, { applications }, { allocations }] = await Promise.all([
-    ask(`/v1/users/${user.id}/loans`), ask(`/v1/users/${user.id}/applications`), ask('/v1/allocations')]);
+    ask(`/v1/users/${user.id}/loans`),
+    ask(`/v1/users/${user.id}/applications`),
+    ask('/v1/allocations'),
+  ]);
   const drawn = allocations.filter((each) => each.stage === 'DRAWN');
   return {
     loans: loans.filter((each, at) => at < shownMax || each.state !== 'OVER' || each.overdue),
-    applications: drawn.flatMap(({ id, terms }) => applications.filter((each) => each.allocation_id === id)
-      .map((each) => ({ ...each, title: terms.title }))),
+    applications: drawn.flatMap(({ id, terms }) =>
+      applications.filter((each) => each.allocation_id === id).map((each) => ({ ...each, title: terms.title })),
+    ),
   };
 }
 
 /** @param {Lent | undefined} lent */
 export const lentLists = (lent) => html`
-  ${lent?.loans.length ? html`
-    <h3>${say('lending.title')}</h3><ul class="loans-of">${lent.loans.map(loanItem)}</ul>` : nothing}
-  ${lent?.applications.length ? html`
+  ${
+    lent?.loans.length
+      ? html`
+    <h3>${say('lending.title')}</h3><ul class="loans-of">${lent.loans.map(loanItem)}</ul>`
+      : nothing
+  }
+  ${
+    lent?.applications.length
+      ? html`
     <h3>${say('lending.allocations')}</h3><ul class="loans-of">${lent.applications.map(applicationItem)}</ul>`
-    : nothing}`;
+      : nothing
+  }`;
 
 /** @param {Loan} loan */
 const loanItem = (loan) => html`<li>
@@ -45,6 +56,7 @@ const loanItem = (loan) => html`<li>
 /** @param {Application} application */
 const applicationItem = (application) => html`<li>
   <span class="grow"><b>${application.title}</b><br>${say('lending.rank')} ${application.rank}${
-    application.place ? ` · ${placeInArea(application.place)}` : ''}<br>
+    application.place ? ` · ${placeInArea(application.place)}` : ''
+  }<br>
     <small>${applicationState(application)}</small></span>
   ${actionButton(acceptAction(application), application.title)}</li>`;

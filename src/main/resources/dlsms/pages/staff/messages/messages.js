@@ -42,32 +42,41 @@ async function checkMail() {
 
 /** @type {import('../desk.js').Page} */
 export const messages = {
-  enter: () => { load(read); checkMail(); },
+  enter: () => {
+    load(read);
+    checkMail();
+  },
   view: () => html`
     <div class="title"><h1>${say('staff.messages')}</h1>
       ${failed().length ? html`<button class="main" @click=${retry}>${say('staff.messages-retry')}</button>` : nothing}
     </div>
-    ${state.mailProblem ? html`<p class="alert" role="alert"><span><strong>${say('staff.mail-down')}</strong>
-      <span lang="en">${state.mailProblem}</span></span></p>` : nothing}
-    ${loaded(() => html`
+    ${
+      state.mailProblem
+        ? html`<p class="alert" role="alert"><span><strong>${say('staff.mail-down')}</strong>
+      <span lang="en">${state.mailProblem}</span></span></p>`
+        : nothing
+    }
+    ${loaded(
+      () => html`
       ${state.isMailOff ? mailOffNotice() : nothing}
-      <p class="lead">${state.total ? count('staff.messages-wait', state.total)
-    : say('staff.messages-none')}</p>
+      <p class="lead">${state.total ? count('staff.messages-wait', state.total) : say('staff.messages-none')}</p>
       <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
       ${failed().length ? queue() : nothing}
-      ${webhooks()}`)}`,
+      ${webhooks()}`,
+    )}`,
 };
 
 const failed = () => state.waiting.filter((each) => each.attempts);
 
-const retry = () => attempt(async () => {
-  let sent;
-  do {
-    sent = (await ask('/v1/waitingMessages:retry', { verb: 'POST', body: {} })).messages;
-  } while (sent);
-  await refresh();
-  checkMail();
-}, say('staff.said-retry'));
+const retry = () =>
+  attempt(async () => {
+    let sent;
+    do {
+      sent = (await ask('/v1/waitingMessages:retry', { verb: 'POST', body: {} })).messages;
+    } while (sent);
+    await refresh();
+    checkMail();
+  }, say('staff.said-retry'));
 
 /** @param {string | undefined} text */
 const when = (text) => `${shortDay(time(text))} ${clock(time(text))}`;
@@ -76,76 +85,98 @@ const queue = () => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.messages')}><table class="table">
     <thead><tr><th scope="col">${say('staff.message-by')}</th><th scope="col">${say('staff.message-next')}</th>
       <th scope="col">${say('staff.message-problem')}</th></tr></thead>
-    <tbody>${failed().map((each) => html`<tr><td>${each.channel}</td><td>${when(each.next_attempt_time)}</td>
-      <td>${each.problem}</td></tr>`)}</tbody></table></div>`;
+    <tbody>${failed().map(
+      (each) => html`<tr><td>${each.channel}</td><td>${when(each.next_attempt_time)}</td>
+      <td>${each.problem}</td></tr>`,
+    )}</tbody></table></div>`;
 
 const webhooks = () => html`
   <section class="webhooks"><div class="title"><h2 class="grow">${say('staff.webhooks')}</h2>
     <button @click=${() => open(() => newWebhook())}>${say('staff.webhook-add')}</button></div>
     <p class="small">${say('staff.webhooks-how')}</p>
-    <ul class="states">${state.webhooks.map((each) => html`
+    <ul class="states">${state.webhooks.map(
+      (each) => html`
       <li class="card ${each.problem ? 'bad' : ''}"><div class="grow"><strong>${each.name}</strong>
         <p class="small">${each.url}</p>
         ${each.own_actions ? html`<p class="small">${say('staff.webhook-gets-own')}</p>` : nothing}
         ${each.problem ? html`<p>${say('staff.webhook-off', { problem: each.problem })}</p>` : nothing}</div>
         <div class="row"><button @click=${() => test(each)}>${say('staff.webhook-test')}</button>
           <button @click=${() => open(() => newWebhook(each))}>${say('staff.webhook-again')}</button>
-          ${each.problem ? nothing
-    : html`<button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>`}
-          <button @click=${() => open(() => removal(each))}>${say('staff.remove')}</button></div></li>`)}</ul>
+          ${
+            each.problem
+              ? nothing
+              : html`<button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>`
+          }
+          <button @click=${() => open(() => removal(each))}>${say('staff.remove')}</button></div></li>`,
+    )}</ul>
   </section>`;
 
 /** @param {Webhook} webhook */
 const path = (webhook) => `/v1/webhooks/${encodeURIComponent(webhook.name ?? '')}`;
 
 /** @param {Webhook} webhook */
-const test = (webhook) => attempt(async () => {
-  const { problem } = await ask(`${path(webhook)}:test`, { verb: 'POST', body: {} });
-  if (problem) {
-    throw new Problem(400, { detail: problem });
-  }
-}, say('staff.said-test'));
+const test = (webhook) =>
+  attempt(async () => {
+    const { problem } = await ask(`${path(webhook)}:test`, { verb: 'POST', body: {} });
+    if (problem) {
+      throw new Problem(400, { detail: problem });
+    }
+  }, say('staff.said-test'));
 
 /** @param {Webhook} [old] the webhook to replace */
-const newWebhook = (old) => form(say('staff.webhook-add'), [
-  field(say('field.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
-  field(say('staff.address'), 'url', old?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
-  field(say('staff.webhook-token'), 'token', '', { max: 4096 }),
-  box(say('staff.webhook-own'), 'own', old?.own_actions),
-], {
-  text: say('staff.webhook-add'),
-  send: async ({ name, url, token, own }) => {
-    const kinds = state.webhooks.find((each) => each.name === name)?.extra_kinds; // kept if it is added again
-    const body = { name, url, extra_kinds: kinds, token: token || undefined, own_actions: Boolean(own) };
-    const added = await ask('/v1/webhooks', { verb: 'POST', body });
-    await refresh();
-    open(() => form(say('staff.webhook-key'), html`
-      <p>${say('staff.webhook-key-how')}</p><p>${copyable(added.secret)}</p>`));
-  },
-});
+const newWebhook = (old) =>
+  form(
+    say('staff.webhook-add'),
+    [
+      field(say('field.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
+      field(say('staff.address'), 'url', old?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
+      field(say('staff.webhook-token'), 'token', '', { max: 4096 }),
+      box(say('staff.webhook-own'), 'own', old?.own_actions),
+    ],
+    {
+      text: say('staff.webhook-add'),
+      send: async ({ name, url, token, own }) => {
+        const kinds = state.webhooks.find((each) => each.name === name)?.extra_kinds; // kept if it is added again
+        const body = { name, url, extra_kinds: kinds, token: token || undefined, own_actions: Boolean(own) };
+        const added = await ask('/v1/webhooks', { verb: 'POST', body });
+        await refresh();
+        open(() =>
+          form(
+            say('staff.webhook-key'),
+            html`
+      <p>${say('staff.webhook-key-how')}</p><p>${copyable(added.secret)}</p>`,
+          ),
+        );
+      },
+    },
+  );
 
 /** @param {Webhook} webhook */
-const replay = (webhook) => form(say('staff.webhook-replay'), [
-  field(say('staff.from'), 'day', '', { isNeeded: true, type: 'date', focus: true }),
-], {
-  text: say('staff.webhook-replay'),
-  send: async ({ day }) => {
-    /** @type {string | undefined} */
-    let from = moment(day, '00:00').toISOString();
-    while (from) {
-      from = (await ask(`${path(webhook)}:replay`, { verb: 'POST', body: { from_time: from } })).next_time;
-    }
-    close();
-  },
-  said: say('staff.said-retry'),
-});
+const replay = (webhook) =>
+  form(
+    say('staff.webhook-replay'),
+    [field(say('staff.from'), 'day', '', { isNeeded: true, type: 'date', focus: true })],
+    {
+      text: say('staff.webhook-replay'),
+      send: async ({ day }) => {
+        /** @type {string | undefined} */
+        let from = moment(day, '00:00').toISOString();
+        while (from) {
+          from = (await ask(`${path(webhook)}:replay`, { verb: 'POST', body: { from_time: from } })).next_time;
+        }
+        close();
+      },
+      said: say('staff.said-retry'),
+    },
+  );
 
 /** @param {Webhook} webhook */
-const removal = (webhook) => form(say('staff.webhook-remove', { name: webhook.name ?? '' }), nothing, {
-  text: say('staff.remove'),
-  send: async () => {
-    await ask(path(webhook), { verb: 'DELETE' });
-    close();
-    await refresh();
-  },
-});
+const removal = (webhook) =>
+  form(say('staff.webhook-remove', { name: webhook.name ?? '' }), nothing, {
+    text: say('staff.remove'),
+    send: async () => {
+      await ask(path(webhook), { verb: 'DELETE' });
+      close();
+      await refresh();
+    },
+  });

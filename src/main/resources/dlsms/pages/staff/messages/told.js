@@ -48,10 +48,13 @@ function later(page) {
   }, everyMillis);
 }
 
-export const whoWasTold = () => (steps.length ? html`
+export const whoWasTold = () =>
+  steps.length
+    ? html`
   <section class="card announced" aria-live="polite"><h2>${say('staff.notified-title')}</h2>
     <p class="small">${say('staff.notified-how')}</p>
-    ${steps.slice(0, shownMax).map(step)}</section>` : nothing);
+    ${steps.slice(0, shownMax).map(step)}</section>`
+    : nothing;
 
 /** @param {number} value */
 const number = (value) => value.toLocaleString(locale);

@@ -40,8 +40,10 @@ export const screens = {
         <a class="button" href="/hall/codes.html?${branch}">${say('staff.desk-codes')}</a></div>
       <div class="devices">
         <section class="card"><h2>${say('screens.display')}</h2><p>${say('screens.display-how')}</p>
-          ${select(say('staff.area'), 'displayed', places(), displayed,
-            (event) => { displayed = value(event); show(); })}
+          ${select(say('staff.area'), 'displayed', places(), displayed, (event) => {
+            displayed = value(event);
+            show();
+          })}
           ${copyable(`${location.origin}/hall?${branch}${displayed && `&area=${encodeURIComponent(displayed)}`}`)}
         </section>
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
@@ -57,71 +59,112 @@ const places = () => [{ id: '', text: say('staff.whole-library') }, ...areaChoic
 const presence = ({ areas, caller_address: address }) => html`
   <section class="card presence"><h2>${say('screens.presence')}</h2>
     <p>${say('screens.presence-how')} <a href="#rules">${say('staff.rules')}</a></p>
-    <ul>${areas.map((each) => html`
-      <li class=${each.suspend_time ? 'off' : ''}><b>${areaName(each.area)}</b> · ${standing(each)}</li>`)}</ul>
+    <ul>${areas.map(
+      (each) => html`
+      <li class=${each.suspend_time ? 'off' : ''}><b>${areaName(each.area)}</b> · ${standing(each)}</li>`,
+    )}</ul>
     <p class="small">${say('staff.your-address', { address })}
       ${areas.some((each) => each.presence === 'network') ? say('staff.networks-how') : nothing}</p>
     <div class="row">
-      ${may('administer') ? html`<button class="main" @click=${makeKey}>${say('staff.make-key')}</button>`
-        : html`<p class="small">${say('screens.ask-administrator')}</p>`}
+      ${
+        may('administer')
+          ? html`<button class="main" @click=${makeKey}>${say('staff.make-key')}</button>`
+          : html`<p class="small">${say('screens.ask-administrator')}</p>`
+      }
       <button @click=${() => attempt(refresh)}>${say('staff.look-again')}</button></div></section>`;
 
 /** @param {Schemas['AreaPresence']} area */
 function standing(area) {
-  const screens = area.suspend_time ? say('staff.screens-silent', { time: dayAndTime(area.suspend_time) })
-    : area.screen_time ? say('staff.screens-seen', { time: dayAndTime(area.screen_time) })
-      : area.presence === 'code' ? say('staff.screens-unseen') : '';
-  const network = area.caller_in_networks ? say('staff.in-networks')
-    : area.presence === 'network' ? say('staff.not-in-networks') : '';
-  const rule = area.presence === 'desk' ? say('staff.desk-needed')
-    : area.presence === 'none' ? say('staff.no-proof-needed') : '';
+  const screens = area.suspend_time
+    ? say('staff.screens-silent', { time: dayAndTime(area.suspend_time) })
+    : area.screen_time
+      ? say('staff.screens-seen', { time: dayAndTime(area.screen_time) })
+      : area.presence === 'code'
+        ? say('staff.screens-unseen')
+        : '';
+  const network = area.caller_in_networks
+    ? say('staff.in-networks')
+    : area.presence === 'network'
+      ? say('staff.not-in-networks')
+      : '';
+  const rule =
+    area.presence === 'desk' ? say('staff.desk-needed') : area.presence === 'none' ? say('staff.no-proof-needed') : '';
   return [rule, network, screens].filter(Boolean).join(' ');
 }
 
 function makeKey() {
   let kind = 'SCREEN';
-  const kinds = [{ id: 'SCREEN', text: say('staff.device-screen') }, { id: 'GATE', text: say('staff.device-gate') }];
-  open(() => form(say('staff.make-key'), html`
+  const kinds = [
+    { id: 'SCREEN', text: say('staff.device-screen') },
+    { id: 'GATE', text: say('staff.device-gate') },
+  ];
+  open(() =>
+    form(
+      say('staff.make-key'),
+      html`
     ${field(say('staff.device-name'), 'name', '', { isNeeded: true, max: 60, focus: true })}
-    ${select(say('staff.device'), 'kind', kinds, kind, (event) => { kind = value(event); show(); })}
+    ${select(say('staff.device'), 'kind', kinds, kind, (event) => {
+      kind = value(event);
+      show();
+    })}
     ${kind === 'SCREEN' ? select(say('staff.device-area'), 'area', places()) : nothing}
-    ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`, {
-    text: say('staff.make-key-now'),
-    send: ({ name, area, days }) => createKey({ name, kind, area, days: Number(days) }),
-  }));
+    ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`,
+      {
+        text: say('staff.make-key-now'),
+        send: ({ name, area, days }) => createKey({ name, kind, area, days: Number(days) }),
+      },
+    ),
+  );
 }
 
 const rooms = () => html`
   <section class="card room-devices"><h2>${say('screens.rooms')}</h2><p>${say('screens.rooms-how')}</p>
-    ${may('administer') ? html`<div class="row">
+    ${
+      may('administer')
+        ? html`<div class="row">
       <button @click=${() => makeRoomKey('DOOR')}>${say('screens.door-key')}</button>
       <button @click=${() => makeRoomKey('CALENDAR')}>${say('screens.calendar')}</button></div>`
-      : html`<p class="small">${say('screens.ask-administrator')}</p>`}</section>`;
+        : html`<p class="small">${say('screens.ask-administrator')}</p>`
+    }</section>`;
 
 /** @param {'DOOR' | 'CALENDAR'} kind */
 function makeRoomKey(kind) {
   const isDoor = kind === 'DOOR';
-  open(() => form(say(isDoor ? 'screens.door-key' : 'screens.calendar'), html`
-    ${field(say(isDoor ? 'staff.device-name' : 'screens.calendar-name'), 'name', '',
-      { isNeeded: true, max: 60, focus: true })}
+  open(() =>
+    form(
+      say(isDoor ? 'screens.door-key' : 'screens.calendar'),
+      html`
+    ${field(say(isDoor ? 'staff.device-name' : 'screens.calendar-name'), 'name', '', {
+      isNeeded: true,
+      max: 60,
+      focus: true,
+    })}
     ${select(say('screens.room'), 'room', seatChoices(isRoom))}
     ${isDoor ? nothing : box(say('screens.calendar-names'), 'names')}
-    ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`, {
-    text: say('staff.make-key-now'),
-    send: ({ name, room, names, days }) => createKey(
-      { name, kind: names ? 'CALENDAR_WITH_NAMES' : kind, seat_id: Number(room), days: Number(days) }),
-  }));
+    ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`,
+      {
+        text: say('staff.make-key-now'),
+        send: ({ name, room, names, days }) =>
+          createKey({ name, kind: names ? 'CALENDAR_WITH_NAMES' : kind, seat_id: Number(room), days: Number(days) }),
+      },
+    ),
+  );
 }
 
 /** @param {{name: string, kind: string, days: number, area?: string, seat_id?: number}} device */
 async function createKey(device) {
   const made = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
   const { how, text } = instructions(device.kind, made);
-  open(() => form(say('staff.key-of', { name: device.name }), html`
+  open(() =>
+    form(
+      say('staff.key-of', { name: device.name }),
+      html`
     <p>${how}</p>
     ${copyable(text, 'device-key')}
     <p>${say('staff.key-once', { day: lastDay(time(made.expire_time)) })}</p>
-    <p>${say('staff.key-withdraw', { account: `api:${device.name}` })}</p>`));
+    <p>${say('staff.key-withdraw', { account: `api:${device.name}` })}</p>`,
+    ),
+  );
   /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
 }
 
@@ -130,6 +173,7 @@ function instructions(kind, { key = '', calendar_path: calendar }) {
   if (calendar) {
     return { how: say('screens.calendar-how'), text: `${location.origin}${calendar}?language=${language}` };
   }
-  return kind === 'SCREEN' ? { how: say('staff.screen-key-how'), text: `${location.origin}/hall/here.html#key=${key}` }
+  return kind === 'SCREEN'
+    ? { how: say('staff.screen-key-how'), text: `${location.origin}/hall/here.html#key=${key}` }
     : { how: say(kind === 'DOOR' ? 'screens.door-key-how' : 'staff.gate-key-how'), text: key };
 }

@@ -34,8 +34,13 @@ function change(before, days, refresh) {
     await refresh();
   };
   if (days && (!before || days < before)) {
-    open(() => form(say('names.title'), html`<p>${count('names.sure', days)}</p>`,
-      { text: say('names.delete'), said: say('names.said'), send }));
+    open(() =>
+      form(say('names.title'), html`<p>${count('names.sure', days)}</p>`, {
+        text: say('names.delete'),
+        said: say('names.said'),
+        send,
+      }),
+    );
   } else {
     attempt(send, say('names.said'));
   }

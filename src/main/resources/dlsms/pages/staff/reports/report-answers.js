@@ -6,7 +6,19 @@ import { say } from '../../words.js';
 import { areaName } from '../desk.js';
 import { bar, bars, dayChart, heatMap, question } from './report-charts.js';
 import {
-  dayName, everyDay, fullestFirst, hourName, hours, missed, number, percent, period, seatHours, totals, use, wasOpen,
+  dayName,
+  everyDay,
+  fullestFirst,
+  hourName,
+  hours,
+  missed,
+  number,
+  percent,
+  period,
+  seatHours,
+  totals,
+  use,
+  wasOpen,
   week,
 } from './report-figures.js';
 import { weekdayName } from '../weekdays.js';
@@ -26,7 +38,8 @@ export function mainFigures(report) {
     [say('report.of-open'), percent(use(all))],
     [say('report.hours-used'), hours(all.used_minutes)],
     [say('report.check-ins'), number(all.used)],
-    report.nameless_reservations ? [say('report.most'), number(report.peak_seats)]
+    report.nameless_reservations
+      ? [say('report.most'), number(report.peak_seats)]
       : [say('report.people'), number(report.people)],
   ];
 }
@@ -34,10 +47,15 @@ export function mainFigures(report) {
 /** @param {Report} report */
 export function peak(report) {
   const seats = Math.max(totals(report).seats, report.peak_seats); // some seats may have been closed since
-  return report.peak_time ? say('report.peak', {
-    day: day(time(report.peak_time)), time: clock(time(report.peak_time)), peak: number(report.peak_seats),
-    seats: number(seats), count: seats,
-  }) : '';
+  return report.peak_time
+    ? say('report.peak', {
+        day: day(time(report.peak_time)),
+        time: clock(time(report.peak_time)),
+        peak: number(report.peak_seats),
+        seats: number(seats),
+        count: seats,
+      })
+    : '';
 }
 
 /**
@@ -50,19 +68,32 @@ export function howFull(report, before) {
   // Compare only if at least half of the earlier open days had usage. Otherwise a new installation shows false growth.
   const isComparable = earlier && earlier.days.filter(use).length >= earlier.days.filter(wasOpen).length / 2;
   const trend = !isComparable ? 'alone' : percent(now) === percent(then) ? 'same' : now > then ? 'more' : 'less';
-  return question('full', say(`report.full-${trend}`, { share: percent(now), before: percent(then) }), html`
-    <dl class="figures">${mainFigures(report).map(([name, figure]) => html`
-      <div><dt>${name}</dt><dd>${figure}</dd></div>`)}</dl>
+  return question(
+    'full',
+    say(`report.full-${trend}`, { share: percent(now), before: percent(then) }),
+    html`
+    <dl class="figures">${mainFigures(report).map(
+      ([name, figure]) => html`
+      <div><dt>${name}</dt><dd>${figure}</dd></div>`,
+    )}</dl>
     <p>${peak(report)}</p>
-    ${bars(say('report.periods'),
+    ${bars(
+      say('report.periods'),
       [say('report.period'), say('staff.used'), say('report.hours-used'), say('report.hours-open'), say('report.most')],
       (earlier ? [report, earlier] : [report]).map((each) => {
         const all = totals(each);
-        return [period(each), bar(use(all)), hours(all.used_minutes), hours(all.past_open_minutes),
-          number(each.peak_seats)];
-      }))}
+        return [
+          period(each),
+          bar(use(all)),
+          hours(all.used_minutes),
+          hours(all.past_open_minutes),
+          number(each.peak_seats),
+        ];
+      }),
+    )}
     <p class="small">${say('report.full-method')} ${gaps(report, 'report.gaps')}
-      ${earlier ? gaps(earlier, 'report.gaps-before') : before ? say('report.nothing-before') : nothing}</p>`);
+      ${earlier ? gaps(earlier, 'report.gaps-before') : before ? say('report.nothing-before') : nothing}</p>`,
+  );
 }
 
 /**
@@ -85,12 +116,19 @@ export function when(report) {
   if (!hour || !use(hour)) {
     return question('when', say('staff.not-used'), nothing);
   }
-  return question('when', say('report.when-answer', {
-    weekday: weekdayName(hour.weekday - 1), time: hourName(hour.hour), share: percent(use(hour)),
-    day: dayName(fullest.day), dayShare: percent(use(fullest)),
-  }), html`
+  return question(
+    'when',
+    say('report.when-answer', {
+      weekday: weekdayName(hour.weekday - 1),
+      time: hourName(hour.hour),
+      share: percent(use(hour)),
+      day: dayName(fullest.day),
+      dayShare: percent(use(fullest)),
+    }),
+    html`
     <h3>${say('report.by-hour')}</h3>${heatMap(say('report.by-hour'), byHour)}
-    <h3>${say('report.by-day')}</h3>${dayChart(everyDay(report))}`);
+    <h3>${say('report.by-day')}</h3>${dayChart(everyDay(report))}`,
+  );
 }
 
 /**
@@ -104,16 +142,24 @@ export const rankedAreas = (report) =>
 function extremes(kind, places) {
   const [fullest, emptiest] = [places[0], places[places.length - 1]];
   const values = {
-    fullest: fullest.name, most: percent(use(fullest)), emptiest: emptiest.name, least: percent(use(emptiest)),
+    fullest: fullest.name,
+    most: percent(use(fullest)),
+    emptiest: emptiest.name,
+    least: percent(use(emptiest)),
   };
-  return say(places.length === 1 ? 'report.only' : values.most === values.least ? 'report.alike'
-    : `report.where-${kind}`, values);
+  return say(
+    places.length === 1 ? 'report.only' : values.most === values.least ? 'report.alike' : `report.where-${kind}`,
+    values,
+  );
 }
 
 /** @param {string} title @param {string} column @param {Place[]} places */
 const ranking = (title, column, places) =>
-  bars(title, [column, say('staff.used'), say('staff.seats-open'), say('report.hours-used')],
-    places.map((each) => [each.name, bar(use(each)), number(each.seats), hours(each.used_minutes)]));
+  bars(
+    title,
+    [column, say('staff.used'), say('staff.seats-open'), say('report.hours-used')],
+    places.map((each) => [each.name, bar(use(each)), number(each.seats), hours(each.used_minutes)]),
+  );
 
 /**
  * @param {Report} report
@@ -122,10 +168,20 @@ const ranking = (title, column, places) =>
 export function where(report, branches) {
   const areas = rankedAreas(report);
   const libraries = fullestFirst(branches.filter(wasOpen));
-  return areas.length ? question('where', extremes('areas', areas), html`
+  return areas.length
+    ? question(
+        'where',
+        extremes('areas', areas),
+        html`
     ${ranking(say('report.areas'), say('staff.area'), areas)}
-    ${libraries.length > 1 ? html`<h3>${say('report.libraries')}</h3><p>${extremes('libraries', libraries)}</p>
-      ${ranking(say('report.libraries'), say('staff.branch'), libraries)}` : nothing}`) : nothing;
+    ${
+      libraries.length > 1
+        ? html`<h3>${say('report.libraries')}</h3><p>${extremes('libraries', libraries)}</p>
+      ${ranking(say('report.libraries'), say('staff.branch'), libraries)}`
+        : nothing
+    }`,
+      )
+    : nothing;
 }
 
 /** @param {Report} report */
@@ -140,23 +196,47 @@ export function stayedAway(report) {
   const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(mostFirst) : [];
   const most = Math.max(...[...areas, ...groups].map(missed));
   /** @param {Due} each @returns {[import('../desk.js').Drawn, string, string]} */
-  const cells = (each) =>
-    [bar(missed(each), percent(missed(each)), most), number(each.no_shows), number(each.used + each.no_shows)];
+  const cells = (each) => [
+    bar(missed(each), percent(missed(each)), most),
+    number(each.no_shows),
+    number(each.used + each.no_shows),
+  ];
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];
-  return question('away', say('report.away-answer', {
-    count: number(all.no_shows), all: number(all.used + all.no_shows), share: percent(missed(all)),
-    lost: seatHours(all.no_show_minutes), quantity: all.no_shows,
-  }), html`
+  return question(
+    'away',
+    say('report.away-answer', {
+      count: number(all.no_shows),
+      all: number(all.used + all.no_shows),
+      share: percent(missed(all)),
+      lost: seatHours(all.no_show_minutes),
+      quantity: all.no_shows,
+    }),
+    html`
     <dl class="figures">
-      ${hasNames ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>
-        <div><dt>${say('report.away-often')}</dt><dd>${number(report.frequent_no_show_people)}</dd></div>` : nothing}
+      ${
+        hasNames
+          ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>
+        <div><dt>${say('report.away-often')}</dt><dd>${number(report.frequent_no_show_people)}</dd></div>`
+          : nothing
+      }
       <div><dt>${say('report.hours-lost')}</dt><dd>${hours(all.no_show_minutes)}</dd></div>
       <div><dt>${say('report.hours-released')}</dt>
         <dd>${hours(all.no_show_booked_minutes - all.no_show_minutes)}</dd></div></dl>
-    ${bars(say('report.away-areas'), [say('staff.area'), ...columns, say('report.hours-lost')],
-      areas.map((each) => [areaName(each.area), ...cells(each), hours(each.no_show_minutes)]))}
-    ${groups.length ? html`<h3>${say('report.away-groups')}</h3>
-      ${bars(say('report.away-groups'), [say('report.group'), ...columns],
-        groups.map((each) => [each.group || say('report.no-group'), ...cells(each)]))}` : nothing}
-    <p class="small">${say('report.away-method')}</p>`);
+    ${bars(
+      say('report.away-areas'),
+      [say('staff.area'), ...columns, say('report.hours-lost')],
+      areas.map((each) => [areaName(each.area), ...cells(each), hours(each.no_show_minutes)]),
+    )}
+    ${
+      groups.length
+        ? html`<h3>${say('report.away-groups')}</h3>
+      ${bars(
+        say('report.away-groups'),
+        [say('report.group'), ...columns],
+        groups.map((each) => [each.group || say('report.no-group'), ...cells(each)]),
+      )}`
+        : nothing
+    }
+    <p class="small">${say('report.away-method')}</p>`,
+  );
 }

@@ -6,9 +6,7 @@ import { areaName, show } from '../desk.js';
 import { select, value } from '../parts.js';
 import { rankedAreas } from './report-answers.js';
 import { bar, bars, question } from './report-charts.js';
-import {
-  hours, minutesBeyond, minutesWith, number, percent, seatHours, share, totals,
-} from './report-figures.js';
+import { hours, minutesBeyond, minutesWith, number, percent, seatHours, share, totals } from './report-figures.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Area} Area */
@@ -29,20 +27,38 @@ export function changes(report) {
   const trials = report.check_in_trials.filter((each) => Number(each.freed_minutes) || each.late_check_ins);
   // Report the most lenient check-in deadline that would have freed a seat.
   const mildest = trials.filter((each) => Number(each.freed_minutes)).pop();
-  const answer = mildest ? say('report.change-answer', {
-    minutes: mildest.minutes, freed: seatHours(mildest.freed_minutes), late: number(mildest.late_check_ins),
-    all: number(all), count: all,
-  }) : say('report.change-none');
-  return question('change', answer, html`
-    ${mildest ? html`
-      ${bars(say('report.limit'), [say('report.limit'), say('report.hours-freed'), say('report.late'),
-        say('report.late-share')], trials.map((each) => [
-    say('report.minutes', { minutes: each.minutes, count: each.minutes }),
-        bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
-        number(each.late_check_ins), percent(share(each.late_check_ins, all))]))}
-      <p class="small">${say('report.limit-method')}</p>` : nothing}
+  const answer = mildest
+    ? say('report.change-answer', {
+        minutes: mildest.minutes,
+        freed: seatHours(mildest.freed_minutes),
+        late: number(mildest.late_check_ins),
+        all: number(all),
+        count: all,
+      })
+    : say('report.change-none');
+  return question(
+    'change',
+    answer,
+    html`
+    ${
+      mildest
+        ? html`
+      ${bars(
+        say('report.limit'),
+        [say('report.limit'), say('report.hours-freed'), say('report.late'), say('report.late-share')],
+        trials.map((each) => [
+          say('report.minutes', { minutes: each.minutes, count: each.minutes }),
+          bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
+          number(each.late_check_ins),
+          percent(share(each.late_check_ins, all)),
+        ]),
+      )}
+      <p class="small">${say('report.limit-method')}</p>`
+        : nothing
+    }
     ${otherSeats(rankedAreas(report).filter((each) => each.seats))}
-    <p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>`);
+    <p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>`,
+  );
 }
 
 /** @param {Area[]} areas the fullest first */
@@ -57,19 +73,29 @@ function otherSeats(areas) {
   return html`
     <h3>${say('report.seats')}</h3>
     <div class="trial">
-      ${select(say('staff.area'), 'area', choices, area.area, (event) => { tried = { area: value(event) }; show(); })}
+      ${select(say('staff.area'), 'area', choices, area.area, (event) => {
+        tried = { area: value(event) };
+        show();
+      })}
       <label class="field">${say('report.seats-instead', { seats: number(area.seats) })}
         <input name="seats" type="number" min="0" max=${seatsMax} .value=${typed} aria-invalid=${!isValid}
           aria-describedby="seats-effect" @input=${trySeats}></label>
-      <p id="seats-effect" role="status">${isValid ? effect(area, Number(typed))
-        : say('report.seats-invalid', { max: number(seatsMax) })}</p></div>
-    ${bars(say('report.seats'),
+      <p id="seats-effect" role="status">${
+        isValid ? effect(area, Number(typed)) : say('report.seats-invalid', { max: number(seatsMax) })
+      }</p></div>
+    ${bars(
+      say('report.seats'),
       [say('staff.area'), say('report.most-reserved'), say('report.spare'), say('report.hours-full')],
       areas.map((each) => {
         const most = each.minutes_by_reserved_seats.length;
-        return [areaName(each.area), bar(most, `${number(most)} / ${number(each.seats)}`, each.seats),
-          number(Math.max(each.seats - most, 0)), hours(minutesWith(each, each.seats))];
-      }))}
+        return [
+          areaName(each.area),
+          bar(most, `${number(most)} / ${number(each.seats)}`, each.seats),
+          number(Math.max(each.seats - most, 0)),
+          hours(minutesWith(each, each.seats)),
+        ];
+      }),
+    )}
     <p class="small">${say('report.seats-method')}</p>`;
 }
 
@@ -91,11 +117,18 @@ function effect(area, seats) {
   }
   if (seats < area.seats) {
     const beyond = minutesBeyond(area, seats);
-    return beyond ? say('report.seats-fewer', {
-      beyond: seatHours(beyond), share: percent(share(beyond, minutesBeyond(area, 0))),
-    }) : say('report.seats-enough');
+    return beyond
+      ? say('report.seats-fewer', {
+          beyond: seatHours(beyond),
+          share: percent(share(beyond, minutesBeyond(area, 0))),
+        })
+      : say('report.seats-enough');
   }
   const full = minutesWith(area, area.seats);
-  return full ? count('report.seats-more', seats - area.seats,
-    { hours: hours(full), gain: seatHours(full * (seats - area.seats)) }) : say('report.seats-never-full');
+  return full
+    ? count('report.seats-more', seats - area.seats, {
+        hours: hours(full),
+        gain: seatHours(full * (seats - area.seats)),
+      })
+    : say('report.seats-never-full');
 }

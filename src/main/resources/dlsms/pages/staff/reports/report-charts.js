@@ -37,8 +37,10 @@ export const bars = (title, columns, rows) => html`
   <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="table bars">
     <thead><tr>${columns.map((text, at) => html`<th scope="col" class=${at > 1 ? 'number' : ''}>${text}</th>`)}</tr>
     </thead>
-    <tbody>${rows.map(([name, drawn, ...numbers]) => html`<tr><th scope="row">${name}</th><td>${drawn}</td>
-      ${numbers.map((text) => html`<td class="number">${text}</td>`)}</tr>`)}</tbody></table></div>`;
+    <tbody>${rows.map(
+      ([name, drawn, ...numbers]) => html`<tr><th scope="row">${name}</th><td>${drawn}</td>
+      ${numbers.map((text) => html`<td class="number">${text}</td>`)}</tr>`,
+    )}</tbody></table></div>`;
 
 /**
  * Arranges the hours of a week in one row per weekday. `strength` is the occupancy relative to the busiest hour.
@@ -50,7 +52,8 @@ export function weekGrid(week) {
   const most = Math.max(...week.map(use)) || 1;
   const rows = [...new Set(week.map((each) => each.weekday))].map((weekday) => ({
     weekday,
-    cells: columns.map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
+    cells: columns
+      .map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
       .map((each) => each && { share: use(each), strength: use(each) / most }),
   }));
   return { columns, rows };
@@ -65,14 +68,20 @@ export function heatMap(title, week) {
   const { columns, rows } = weekGrid(week);
   return html`
     <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="heat">
-      <thead><tr><th scope="col"><span class="unseen">${say('report.day')}</span></th>${columns.map((hour) => html`
-        <th scope="col"><span aria-hidden="true">${hour}</span><span class="unseen">${hourName(hour)}</span></th>`)}
+      <thead><tr><th scope="col"><span class="unseen">${say('report.day')}</span></th>${columns.map(
+        (hour) => html`
+        <th scope="col"><span aria-hidden="true">${hour}</span><span class="unseen">${hourName(hour)}</span></th>`,
+      )}
       </tr></thead>
-      <tbody>${rows.map(({ weekday, cells }) => html`<tr><th scope="row">${weekdayName(weekday - 1, 'short')}</th>
-        ${cells.map((cell) => (cell
-          ? html`<td class="shade-${Math.ceil(cell.strength * shades)}">${Math.round(cell.share * 100)}<span
+      <tbody>${rows.map(
+        ({ weekday, cells }) => html`<tr><th scope="row">${weekdayName(weekday - 1, 'short')}</th>
+        ${cells.map((cell) =>
+          cell
+            ? html`<td class="shade-${Math.ceil(cell.strength * shades)}">${Math.round(cell.share * 100)}<span
             class="unseen">%</span></td>`
-          : html`<td><span class="unseen">${say('report.not-open')}</span></td>`))}</tr>`)}</tbody></table></div>`;
+            : html`<td><span class="unseen">${say('report.not-open')}</span></td>`,
+        )}</tr>`,
+      )}</tbody></table></div>`;
 }
 
 /**
@@ -82,7 +91,7 @@ export function heatMap(title, week) {
 export function dayScale(days) {
   const step = days.length <= 7 ? 2 : 7 * Math.ceil(days.length / 35);
   const isLabelled = (/** @type {number} */ at) =>
-    (days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0); // For a year, label every other month.
+    days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0; // For a year, label every other month.
   return {
     top: Math.max(Math.ceil(Math.max(...days.map(use)) * 10), 1) / 10,
     labelled: days.map((_, at) => at).filter((at) => isLabelled(at) && at < days.length * 0.9),
@@ -99,16 +108,25 @@ export function dayChart(days) {
   const most = Math.max(...days.map(use));
   return html`
     <div class="chart by-day"><svg height="175" aria-hidden="true">
-      ${[0, 0.5, 1].map((part) => svg`
+      ${[0, 0.5, 1].map(
+        (part) => svg`
         <text x="-8" y=${base - part * height + 4} text-anchor="end">${percent(part * top)}</text>
-        <line x2="100%" y1=${base - part * height} y2=${base - part * height}></line>`)}
-      ${days.map((each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
-        y=${base - height * use(each) / top} height=${height * use(each) / top}
+        <line x2="100%" y1=${base - part * height} y2=${base - part * height}></line>`,
+      )}
+      ${days.map(
+        (each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
+        y=${base - (height * use(each)) / top} height=${(height * use(each)) / top}
         class=${use(each) === most ? 'fullest' : nothing}
-        ><title>${dayName(each.day)}: ${percent(use(each))}</title></rect>`)}
-      ${labelled.map((at) => svg`<text x="${(at + 0.5) * width}%" y="170" class="hour"
-        >${shortDayName(days[at].day)}</text>`)}</svg></div>
+        ><title>${dayName(each.day)}: ${percent(use(each))}</title></rect>`,
+      )}
+      ${labelled.map(
+        (at) => svg`<text x="${(at + 0.5) * width}%" y="170" class="hour"
+        >${shortDayName(days[at].day)}</text>`,
+      )}</svg></div>
     <details><summary>${say('report.days-table')}</summary>
-      ${bars(say('report.by-day'), [say('report.day'), say('staff.used'), say('report.hours-used')],
-        days.filter(wasOpen).map((each) => [dayName(each.day), bar(use(each)), hours(each.used_minutes)]))}</details>`;
+      ${bars(
+        say('report.by-day'),
+        [say('report.day'), say('staff.used'), say('report.hours-used')],
+        days.filter(wasOpen).map((each) => [dayName(each.day), bar(use(each)), hours(each.used_minutes)]),
+      )}</details>`;
 }

@@ -64,7 +64,10 @@ export function week(areas) {
     total.used_minutes += Number(used);
     found.set(weekday * 24 + hour, total);
   }
-  return [...found].sort(([one], [other]) => one - other).map(([, total]) => total).filter(wasOpen);
+  return [...found]
+    .sort(([one], [other]) => one - other)
+    .map(([, total]) => total)
+    .filter(wasOpen);
 }
 
 /**
@@ -92,7 +95,10 @@ export const minutesWith = (area, seats) => sum(area.minutes_by_reserved_seats.s
  * @param {number} seats
  */
 export const minutesBeyond = (area, seats) =>
-  sum(area.minutes_by_reserved_seats.slice(seats).map((minutes, at) => Number(minutes) * (at + 1)), Number);
+  sum(
+    area.minutes_by_reserved_seats.slice(seats).map((minutes, at) => Number(minutes) * (at + 1)),
+    Number,
+  );
 
 // Dates are strings such as `2026-12-24`. They have no time zone, so they are computed and formatted in UTC.
 
@@ -135,11 +141,10 @@ export const number = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }
  * @param {Figure} minutes
  */
 export const inHours = (minutes) =>
-  (Number(minutes) < 600 ? Math.round(Number(minutes) / 6) / 10 : Math.round(Number(minutes) / 60));
+  Number(minutes) < 600 ? Math.round(Number(minutes) / 6) / 10 : Math.round(Number(minutes) / 60);
 
 /** @param {Figure} minutes */
 export const hours = (minutes) => number(inHours(minutes));
 
 /** @param {Figure} minutes */
-export const seatHours = (minutes) =>
-  count('report.seat-hours', inHours(minutes), { hours: hours(minutes) });
+export const seatHours = (minutes) => count('report.seat-hours', inHours(minutes), { hours: hours(minutes) });

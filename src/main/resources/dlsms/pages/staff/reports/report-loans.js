@@ -14,25 +14,49 @@ export function onLoan({ loans, areas }, files) {
     places: number(sum(loans, (each) => each.places)),
     overdue: number(sum(loans, (each) => each.overdue_keys)),
   });
-  return loans.length || lentAreas.length ? question('lent', answer, html`
+  return loans.length || lentAreas.length
+    ? question(
+        'lent',
+        answer,
+        html`
     ${loans.length ? kinds(loans) : nothing}
     ${lentAreas.length ? seats(lentAreas) : nothing}
-    <div class="tools no-print">${files}</div>`) : nothing;
+    <div class="tools no-print">${files}</div>`,
+      )
+    : nothing;
 }
 
 /** @param {import('../desk.js').Schemas['LoanReport'][]} loans */
-const kinds = (loans) => bars(say('report.lent-now'),
-  [say('report.lent-kind'), say('report.lent-now'), say('report.lent-places'), say('report.lent-broken'),
-    say('report.lent-overdue')],
-  loans.map((each) => [say(/** @type {import('../../words.js').Text} */ (`report.lent-${each.kind}`)),
-    bar(each.lent, number(each.lent), each.places), number(each.places), number(each.out_of_order),
-    number(each.overdue_keys)]));
+const kinds = (loans) =>
+  bars(
+    say('report.lent-now'),
+    [
+      say('report.lent-kind'),
+      say('report.lent-now'),
+      say('report.lent-places'),
+      say('report.lent-broken'),
+      say('report.lent-overdue'),
+    ],
+    loans.map((each) => [
+      say(/** @type {import('../../words.js').Text} */ (`report.lent-${each.kind}`)),
+      bar(each.lent, number(each.lent), each.places),
+      number(each.places),
+      number(each.out_of_order),
+      number(each.overdue_keys),
+    ]),
+  );
 
 /** @param {import('./report-figures.js').Area[]} areas */
 const seats = (areas) => html`
   <h3>${say('report.lent-seats')}</h3>
-  ${bars(say('report.lent-seats'),
+  ${bars(
+    say('report.lent-seats'),
     [say('staff.area'), say('report.lent-share'), say('report.lent-SEAT'), say('report.lent-hours')],
-    areas.map(({ area, lent_seats: count, past_lent_minutes: lent, past_open_minutes: open }) =>
-      [areaName(area), bar(share(lent, Number(lent) + Number(open))), number(count), hours(lent)]))}
+    areas.map(({ area, lent_seats: count, past_lent_minutes: lent, past_open_minutes: open }) => [
+      areaName(area),
+      bar(share(lent, Number(lent) + Number(open))),
+      number(count),
+      hours(lent),
+    ]),
+  )}
   <p class="small">${say('report.lent-method')}</p>`;

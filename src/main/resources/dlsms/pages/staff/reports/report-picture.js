@@ -26,8 +26,8 @@ const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('c
  * Escapes a string for XML, and drops the characters that XML forbids.
  * @param {string} words
  */
-const escaped = (words) => words.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
-  .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+const escaped = (words) =>
+  words.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '').replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /**
  * Returns an SVG text element. Text wider than `room` is shrunk, and truncated if it still doesn't fit.
@@ -43,15 +43,19 @@ function text(words, x, y, { size = 14, weight = 400, fill = soft, anchor = 'sta
   while (letters.length > 1 && ruler.measureText(letters.join('')).width * scale > room + 1) {
     letters = [...letters.slice(0, -2), '…'];
   }
-  return `<text x="${x}" y="${y}" font-size="${(size * scale).toFixed(1)}" font-weight="${weight}" fill="${fill}" `
-    + `text-anchor="${anchor}">${escaped(letters.join(''))}</text>`;
+  return (
+    `<text x="${x}" y="${y}" font-size="${(size * scale).toFixed(1)}" font-weight="${weight}" fill="${fill}" `
+    + `text-anchor="${anchor}">${escaped(letters.join(''))}</text>`
+  );
 }
 
 /** @param {number[]} place left, top, width and height @param {string} fill @param {number} [opacity] */
 function box(place, fill, opacity = 1) {
   const [x, y, wide, high] = place.map((each) => each.toFixed(1));
-  return `<rect x="${x}" y="${y}" width="${wide}" height="${high}" rx="2" fill="${fill}" `
-    + `fill-opacity="${opacity.toFixed(2)}"/>`;
+  return (
+    `<rect x="${x}" y="${y}" width="${wide}" height="${high}" rx="2" fill="${fill}" `
+    + `fill-opacity="${opacity.toFixed(2)}"/>`
+  );
 }
 
 /** @param {string} words @param {number} x @param {number} y @param {number} room */
@@ -63,14 +67,17 @@ function head(report, library, colour) {
   const column = (width - 2 * margin) / 4;
   return [
     `<rect width="${width}" height="10" fill="${colour}"/>`,
-    library.logo ? `<image x="${width - margin - 170}" y="44" width="170" height="72" `
-      + `preserveAspectRatio="xMaxYMin meet" xlink:href="${escaped(library.logo)}"/>` : '',
+    library.logo
+      ? `<image x="${width - margin - 170}" y="44" width="170" height="72" `
+        + `preserveAspectRatio="xMaxYMin meet" xlink:href="${escaped(library.logo)}"/>`
+      : '',
     text(names(library), margin, 78, { size: 34, weight: 700, fill: ink, room }),
     text(`${say('report.picture-title')} · ${period(report)}`, margin, 112, { size: 19, room }),
     ...mainFigures(report).flatMap(([name, figure], at) => [
       box([margin + at * column, 148, 4, 78], colour),
       text(figure, margin + at * column + 18, 192, { size: 46, weight: 700, fill: ink, room: column - 36 }),
-      text(name, margin + at * column + 18, 220, { size: 15, room: column - 36 })]),
+      text(name, margin + at * column + 18, 220, { size: 15, room: column - 36 }),
+    ]),
     text(peak(report), margin, 266, { size: 17, fill: ink, room: width - 2 * margin }),
   ];
 }
@@ -83,12 +90,16 @@ function days(report, colour) {
   const wide = (width - margin - left) / all.length;
   return [
     heading(say('report.by-day'), margin, 318, width - 2 * margin),
-    ...[0, 0.5, 1].flatMap((part) => [box([left, base - part * high, width - margin - left, 1], faint),
-      text(percent(part * top), left - 8, base - part * high + 5, { size: 13, anchor: 'end' })]),
+    ...[0, 0.5, 1].flatMap((part) => [
+      box([left, base - part * high, width - margin - left, 1], faint),
+      text(percent(part * top), left - 8, base - part * high + 5, { size: 13, anchor: 'end' }),
+    ]),
     ...all.map((each, at) =>
-      box([left + (at + 0.12) * wide, base - high * use(each) / top, 0.76 * wide, high * use(each) / top], colour)),
+      box([left + (at + 0.12) * wide, base - (high * use(each)) / top, 0.76 * wide, (high * use(each)) / top], colour),
+    ),
     ...labelled.map((at) =>
-      text(shortDayName(all[at].day), left + (at + 0.5) * wide, base + 20, { size: 13, anchor: 'middle' })),
+      text(shortDayName(all[at].day), left + (at + 0.5) * wide, base + 20, { size: 13, anchor: 'middle' }),
+    ),
   ];
 }
 
@@ -104,10 +115,19 @@ function hoursOfWeek(report, colour) {
     ...rows.flatMap(({ weekday, cells }, row) => [
       text(weekdayName(weekday - 1, 'short'), margin, top + row * high + 18, { size: 13 }),
       // Keep the cells light, so that dark digits are readable whatever the library's colour is.
-      ...cells.flatMap((cell, at) => (cell ? [
-        box([left + at * wide, top + row * high, wide - 2, high - 2], colour, 0.04 + 0.46 * cell.strength),
-        text(String(Math.round(cell.share * 100)), left + (at + 0.5) * wide - 1, top + row * high + 17,
-          { size, fill: ink, anchor: 'middle' })] : []))]),
+      ...cells.flatMap((cell, at) =>
+        cell
+          ? [
+              box([left + at * wide, top + row * high, wide - 2, high - 2], colour, 0.04 + 0.46 * cell.strength),
+              text(String(Math.round(cell.share * 100)), left + (at + 0.5) * wide - 1, top + row * high + 17, {
+                size,
+                fill: ink,
+                anchor: 'middle',
+              }),
+            ]
+          : [],
+      ),
+    ]),
   ];
 }
 
@@ -117,13 +137,20 @@ function areas(report, colour) {
   const [left, right] = [664, width - margin];
   const high = Math.min(40, 216 / Math.min(all.length, areasMax));
   return [
-    heading(all.length > areasMax ? say('report.fullest-areas', { count: areasMax, all: all.length })
-      : say('report.areas'), left, 540, right - left),
-    ...all.slice(0, areasMax).flatMap((each, at) => [
-      text(each.name, left, 578 + at * high, { size: 15, fill: ink, room: 210 }),
-      box([left + 220, 566 + at * high, 190, 14], faint),
-      box([left + 220, 566 + at * high, 190 * Math.min(use(each), 1), 14], colour),
-      text(percent(use(each)), right, 578 + at * high, { size: 15, weight: 700, fill: ink, anchor: 'end' })]),
+    heading(
+      all.length > areasMax ? say('report.fullest-areas', { count: areasMax, all: all.length }) : say('report.areas'),
+      left,
+      540,
+      right - left,
+    ),
+    ...all
+      .slice(0, areasMax)
+      .flatMap((each, at) => [
+        text(each.name, left, 578 + at * high, { size: 15, fill: ink, room: 210 }),
+        box([left + 220, 566 + at * high, 190, 14], faint),
+        box([left + 220, 566 + at * high, 190 * Math.min(use(each), 1), 14], colour),
+        text(percent(use(each)), right, 578 + at * high, { size: 15, weight: 700, fill: ink, anchor: 'end' }),
+      ]),
   ];
 }
 
@@ -135,8 +162,12 @@ const names = (library) => [...new Set([library.name, branchName()])].filter(Boo
  * @param {Report} report
  * @param {Library} library
  */
-const description = (report, library) => [`${names(library)}, ${period(report)}`,
-  ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`), peak(report)].join('. ');
+const description = (report, library) =>
+  [
+    `${names(library)}, ${period(report)}`,
+    ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`),
+    peak(report),
+  ].join('. ');
 
 /** @param {Report} report @param {Library} library */
 function drawing(report, library) {
@@ -147,7 +178,10 @@ function drawing(report, library) {
       + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escaped(locale)}">`,
     `<title>${escaped(description(report, library))}</title>`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
-    ...head(report, library, colour), ...days(report, colour), ...hoursOfWeek(report, colour), ...areas(report, colour),
+    ...head(report, library, colour),
+    ...days(report, colour),
+    ...hoursOfWeek(report, colour),
+    ...areas(report, colour),
     text(say('report.full-method'), margin, 798, { size: 12, room: width - 2 * margin }),
     text(note, margin, 815, { size: 12, room: width - 2 * margin }),
     '</svg>',
@@ -174,20 +208,27 @@ async function png(svg) {
 }
 
 /** @param {Report} report @param {string} svg @param {string} format */
-const save = (report, svg, format) => attempt(async () => {
-  const file = format === 'SVG' ? new Blob([svg], { type: 'image/svg+xml' }) : await png(svg).catch(() => null);
-  if (!file) {
-    desk.problem = say('report.no-png');
-    return;
-  }
-  saveFile(`${report.branch} ${report.first_day} ${report.last_day}.${format.toLowerCase()}`, file);
-});
+const save = (report, svg, format) =>
+  attempt(async () => {
+    const file = format === 'SVG' ? new Blob([svg], { type: 'image/svg+xml' }) : await png(svg).catch(() => null);
+    if (!file) {
+      desk.problem = say('report.no-png');
+      return;
+    }
+    saveFile(`${report.branch} ${report.first_day} ${report.last_day}.${format.toLowerCase()}`, file);
+  });
 
 /** @param {Report} report @param {Library} library */
 export function picture(report, library) {
   const svg = drawing(report, library);
-  return question('picture', say('report.picture-answer'), html`
-    <div class="tools no-print">${['SVG', 'PNG'].map((format) => html`
-      <button @click=${() => save(report, svg, format)}>${say('report.save', { format })}</button>`)}</div>
-    <img class="annual" src=${address(svg)} width=${width} height=${height} alt=${description(report, library)}>`);
+  return question(
+    'picture',
+    say('report.picture-answer'),
+    html`
+    <div class="tools no-print">${['SVG', 'PNG'].map(
+      (format) => html`
+      <button @click=${() => save(report, svg, format)}>${say('report.save', { format })}</button>`,
+    )}</div>
+    <img class="annual" src=${address(svg)} width=${width} height=${height} alt=${description(report, library)}>`,
+  );
 }

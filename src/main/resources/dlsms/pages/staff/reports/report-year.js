@@ -16,19 +16,43 @@ const inPercent = new Intl.NumberFormat(locale, { style: 'percent', minimumFract
 const occupancy = (days) => (days.occupancy_percent ?? 0) / 100;
 
 /** @param {string} name @param {Summary} days @returns {[string, Drawn, ...string[]]} */
-const row = (name, days) => [name, bar(occupancy(days), inPercent(occupancy(days))), number(days.peak_seats),
-  number(days.open_days), hours(days.used_minutes), number(days.used), number(days.no_shows)];
+const row = (name, days) => [
+  name,
+  bar(occupancy(days), inPercent(occupancy(days))),
+  number(days.peak_seats),
+  number(days.open_days),
+  hours(days.used_minutes),
+  number(days.used),
+  number(days.no_shows),
+];
 
 /**
  * @param {import('./report-figures.js').Report} report
  * @param {Drawn[]} files the download links for the table
  */
-export const board = (report, files) => (report.summary ? question('board',
-  say('report.board-answer', { period: period(report), share: inPercent(occupancy(report.summary)) }), html`
-    ${bars(say('report.months'),
-      [say('report.month'), say('report.occupancy'), say('report.most'), say('report.open-days'),
-        say('report.hours-used'), say('report.check-ins'), say('report.missed')],
-      [...report.months.map((each) => row(monthName(new Date(each.first_day)), each)),
-        row(say('report.whole-period'), report.summary)])}
+export const board = (report, files) =>
+  report.summary
+    ? question(
+        'board',
+        say('report.board-answer', { period: period(report), share: inPercent(occupancy(report.summary)) }),
+        html`
+    ${bars(
+      say('report.months'),
+      [
+        say('report.month'),
+        say('report.occupancy'),
+        say('report.most'),
+        say('report.open-days'),
+        say('report.hours-used'),
+        say('report.check-ins'),
+        say('report.missed'),
+      ],
+      [
+        ...report.months.map((each) => row(monthName(new Date(each.first_day)), each)),
+        row(say('report.whole-period'), report.summary),
+      ],
+    )}
     <p class="small">${say('report.board-method')}</p>
-    <div class="tools no-print">${files}</div>`) : html``);
+    <div class="tools no-print">${files}</div>`,
+      )
+    : html``;

@@ -40,8 +40,8 @@ const state = { first: '', last: '', received: /** @type {Received} */ ({}) };
 
 const query = (first = state.first, last = state.last) => `first_day=${first}&last_day=${last}`;
 
-const isPeriod = () => state.first >= earliestDay && state.first <= state.last
-  && dayCount(state.first, state.last) <= daysMax;
+const isPeriod = () =>
+  state.first >= earliestDay && state.first <= state.last && dayCount(state.first, state.last) <= daysMax;
 
 /** @param {string} branch @param {string} days @returns {Promise<Report>} */
 const read = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: timeoutMillis });
@@ -116,26 +116,39 @@ export const reports = {
     </div>
     <div class="report">
       <div class="tools no-print" role="group" aria-label=${say('report.period')}>
-        ${usualPeriods().map(({ text, first, last }) => html`
+        ${usualPeriods().map(
+          ({ text, first, last }) => html`
           <button class="chip" aria-pressed=${first === state.first && last === state.last}
-            @click=${() => turnTo({ first, last })}>${text}</button>`)}</div>
+            @click=${() => turnTo({ first, last })}>${text}</button>`,
+        )}</div>
       ${tabs(say('staff.reports'), parts, shownPart())}
-      ${!isPeriod() ? html`<p class="alert" role="alert">
+      ${
+        !isPeriod()
+          ? html`<p class="alert" role="alert">
       ${say('report.bad-period', { max: daysMax, count: daysMax })}</p>`
-        : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))}</div>`,
+          : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))
+      }</div>`,
 };
 
 const parts = /** @type {const} */ ([
-  ['#reports', 'report.tab-use'], ['#reports/no-shows', 'report.tab-no-shows'],
-  ['#reports/annual', 'report.tab-annual'], ['#reports/figures', 'report.all-figures']]);
+  ['#reports', 'report.tab-use'],
+  ['#reports/no-shows', 'report.tab-no-shows'],
+  ['#reports/annual', 'report.tab-annual'],
+  ['#reports/figures', 'report.all-figures'],
+]);
 
 const shownPart = () => (parts.find(([address]) => address === location.hash) ?? parts[0])[0];
 
 /** @param {Report} report @param {Received} received */
 const answers = (report, received) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
-  ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless',
-    report.nameless_reservations, { number: number(report.nameless_reservations) })}</p>` : nothing}
+  ${
+    report.nameless_reservations
+      ? html`<p class="card nameless">${count('report.nameless', report.nameless_reservations, {
+          number: number(report.nameless_reservations),
+        })}</p>`
+      : nothing
+  }
   ${part(report, received)}`;
 
 /** @param {Report} report @param {Received} received */
@@ -151,7 +164,8 @@ function part(report, { before, branches = [], library = {} }) {
   if (shown === '#reports/annual') {
     return html`${board(report, files('MONTHS'))}${week(report.areas).length ? picture(report, library) : nothing}`;
   }
-  return shown === '#reports/no-shows' ? html`${stayedAway(report)}${changes(report)}`
+  return shown === '#reports/no-shows'
+    ? html`${stayedAway(report)}${changes(report)}`
     : html`${howFull(report, before)}${when(report)}${where(report, branches)}`;
 }
 
@@ -164,10 +178,13 @@ const figures = (report) => html`
     ${report.areas.filter((each) => each.used || each.waiters_told).map(area)}</section>`;
 
 /** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS'} table */
-const files = (table) => ['CSV', 'XLSX'].map((format) => html`
+const files = (table) =>
+  ['CSV', 'XLSX'].map(
+    (format) => html`
   <a class="button" href="${path(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
     download="${desk.branch} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"
-    >${say(`staff.report-${table}`, { format })}</a>`);
+    >${say(`staff.report-${table}`, { format })}</a>`,
+  );
 
 /** @param {'first' | 'last'} name @param {string} label */
 const dayField = (name, label) => html`
@@ -182,11 +199,13 @@ const summary = (areas) => html`
       <th scope="col" class="number">${say('staff.reservations')}</th>
       <th scope="col" class="number">${say('report.missed')}</th>
       <th scope="col" class="number">${say('staff.given-back')}</th></tr></thead>
-    <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
+    <tbody>${areas.map(
+      (each) => html`<tr><th scope="row">${areaName(each.area)}</th>
       <td class="number">${each.seats}</td><td>${bar(share(each.reserved_minutes, each.open_minutes))}</td>
       <td>${bar(use(each))}</td><td class="number">${number(each.reservations)}</td>
       <td class="number">${number(each.no_shows)}</td>
-      <td class="number">${number(each.cancelled)}</td></tr>`)}</tbody></table></div>`;
+      <td class="number">${number(each.cancelled)}</td></tr>`,
+    )}</tbody></table></div>`;
 
 /** @param {Schemas['AreaReport']} each */
 const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
@@ -195,14 +214,19 @@ const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one)
  * Shows the counts per proof-of-presence method, if there are any.
  * @param {Schemas['AreaReport'][]} areas
  */
-const proven = (areas) => (areas.some(provenCount) ? html`
+const proven = (areas) =>
+  areas.some(provenCount)
+    ? html`
   <div class="sheets proven" tabindex="0" role="region" aria-label=${say('staff.proven')}><table class="table">
     <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.proven')}</th>
       ${proofs.map((kind) => html`<th scope="col" class="number">${say(`staff.proof-${kind}`)}</th>`)}</tr></thead>
-    <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
+    <tbody>${areas.map(
+      (each) => html`<tr><th scope="row">${areaName(each.area)}</th>
       <td class="number">${provenCount(each)}</td>
-      ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`)}</tbody>
-  </table></div>` : nothing);
+      ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`,
+    )}</tbody>
+  </table></div>`
+    : nothing;
 
 /**
  * Renders an area's busiest hour, its waitlist figures and an expandable hourly heat map.
@@ -212,13 +236,24 @@ function area(each) {
   const hours = week([each]);
   const [busiest] = fullestFirst(hours);
   const isUsed = busiest && use(busiest) > 0;
-  const said = isUsed ? say('staff.busiest',
-    { day: weekdayName(busiest.weekday - 1), time: clockName(`${busiest.hour}:00`), share: percent(use(busiest)) })
+  const said = isUsed
+    ? say('staff.busiest', {
+        day: weekdayName(busiest.weekday - 1),
+        time: clockName(`${busiest.hour}:00`),
+        share: percent(use(busiest)),
+      })
     : say('staff.not-used');
   return html`
     <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${said}
-      ${each.waiters_told ? count('staff.waited', each.waiters_told,
-        { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) }) : nothing}</p>
-      ${isUsed ? html`<details><summary>${say('staff.by-hour')}</summary>
-        ${heatMap(`${areaName(each.area)}: ${say('staff.by-hour')}`, hours)}</details>` : nothing}</section>`;
+      ${
+        each.waiters_told
+          ? count('staff.waited', each.waiters_told, { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) })
+          : nothing
+      }</p>
+      ${
+        isUsed
+          ? html`<details><summary>${say('staff.by-hour')}</summary>
+        ${heatMap(`${areaName(each.area)}: ${say('staff.by-hour')}`, hours)}</details>`
+          : nothing
+      }</section>`;
 }

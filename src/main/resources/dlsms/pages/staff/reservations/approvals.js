@@ -21,8 +21,11 @@ const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaNa
  */
 function requests(those) {
   const keyOf = (/** @type {Reservation} */ each) => (each.series_id ? `series ${each.series_id}` : each.id);
-  return [...new Set(those.map(keyOf))].map((key) => those.filter((each) => keyOf(each) === key)
-    .sort((one, other) => Date.parse(one.start_time ?? '') - Date.parse(other.start_time ?? '')));
+  return [...new Set(those.map(keyOf))].map((key) =>
+    those
+      .filter((each) => keyOf(each) === key)
+      .sort((one, other) => Date.parse(one.start_time ?? '') - Date.parse(other.start_time ?? '')),
+  );
 }
 
 /** @param {Reservation[]} series */
@@ -30,8 +33,10 @@ const request = ([each, ...more]) => html`
   <li class="approvals">
     <h3>${seatOf(each)}</h3>
     <p>${span(each)}</p>
-    ${more.map((next) => html`
-      <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`)}
+    ${more.map(
+      (next) => html`
+      <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`,
+    )}
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     ${roomAnswer(each)}${people(each)}
     <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
@@ -42,17 +47,23 @@ const dateOf = (next, first) => (next.seat_id === first.seat_id ? span(next) : `
 
 /** @param {Reservation} each @param {Reservation[]} more the rest of its series @param {boolean} approve */
 function button(each, more, approve) {
-  const text = more.length ? say(approve ? 'staff.approve-all' : 'staff.refuse-all')
+  const text = more.length
+    ? say(approve ? 'staff.approve-all' : 'staff.refuse-all')
     : say(approve ? 'staff.approve' : 'staff.refuse');
-  const dialog = () => form(`${text}: ${each.user_name}`, html`
+  const dialog = () =>
+    form(
+      `${text}: ${each.user_name}`,
+      html`
     <p>${seatOf(each)}<br>${span(each)}${more.map((next) => html`<br>${dateOf(next, each)}`)}</p>
-    ${field(say('staff.message'), 'reason', '', { hint: say('staff.reason-hint') })}`, {
-    text,
-    said: say(approve ? 'staff.said-approved' : 'staff.said-refused', { name: each.user_name ?? '' }),
-    send: async (values) => {
-      await decide(each, approve, values.reason, more.length > 0);
-      close();
-    },
-  });
+    ${field(say('staff.message'), 'reason', '', { hint: say('staff.reason-hint') })}`,
+      {
+        text,
+        said: say(approve ? 'staff.said-approved' : 'staff.said-refused', { name: each.user_name ?? '' }),
+        send: async (values) => {
+          await decide(each, approve, values.reason, more.length > 0);
+          close();
+        },
+      },
+    );
   return html`<button aria-label="${text}: ${each.user_name}" @click=${() => open(dialog)}>${text}</button>`;
 }

@@ -39,8 +39,11 @@ export function bookFor(wish) {
   const isToday = !wish.date || wish.date === date(libraryNow());
   const until = wish.until ? time(wish.until) : new Date(from.getTime() + 2 * hour);
   Object.assign(state, {
-    seat: wish.seat ?? 0, date: isToday ? date(from) : wish.date,
-    from: timeOfDay(from), until: timeOfDay(until), isNow: isToday && !wish.from,
+    seat: wish.seat ?? 0,
+    date: isToday ? date(from) : wish.date,
+    from: timeOfDay(from),
+    until: timeOfDay(until),
+    isNow: isToday && !wish.from,
   });
   const usable = free().filter((seat) => !isReported(seat, start()));
   state.seat ||= similar(usable, wish.like) ?? (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
@@ -55,8 +58,11 @@ export function bookFor(wish) {
 function similar(usable, id = 0) {
   const wanted = desk.live?.seats.get(id);
   const alike = usable.filter((seat) => isRoom(seat) === isRoom(wanted) && (seat.people ?? 1) >= (wanted?.people ?? 1));
-  return wanted && (alike.find((seat) => seat === wanted) ?? alike.find((seat) => seat.area === wanted.area)
-    ?? alike[0] ?? wanted).id;
+  return (
+    wanted
+    && (alike.find((seat) => seat === wanted) ?? alike.find((seat) => seat.area === wanted.area) ?? alike[0] ?? wanted)
+      .id
+  );
 }
 
 const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from || '00:00'));
@@ -93,15 +99,30 @@ function view() {
   const isDoubtful = (/** @type {Seat} */ seat) => isReported(seat, from) || Boolean(uncertainty(seat, until));
   const sorted = [...choices].sort((one, other) => +isDoubtful(one) - +isDoubtful(other));
   const shown = isTaken ? [chosen, ...sorted] : sorted;
-  return form(say('staff.book-for'), html`
+  return form(
+    say('staff.book-for'),
+    html`
     ${who()}
-    ${select(seatKind(state.seat), 'seat', shown.map((seat) => ({
-      id: seat.id ?? 0,
-      text: [
-        seatName(seat), areaName(seat.area), obstacle(seat, from, until) || uncertainty(seat, until),
-        isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
-      ].filter(Boolean).join(' · '),
-    })), state.seat, (event) => { state.seat = Number(value(event)); show(); })}
+    ${select(
+      seatKind(state.seat),
+      'seat',
+      shown.map((seat) => ({
+        id: seat.id ?? 0,
+        text: [
+          seatName(seat),
+          areaName(seat.area),
+          obstacle(seat, from, until) || uncertainty(seat, until),
+          isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
+        ]
+          .filter(Boolean)
+          .join(' · '),
+      })),
+      state.seat,
+      (event) => {
+        state.seat = Number(value(event));
+        show();
+      },
+    )}
     <div class="triple">
       <label class="field">${say('staff.date')} <input type="date" name="date" required .value=${state.date}
         @change=${set('date')}></label>
@@ -109,9 +130,14 @@ function view() {
         @change=${set('from')}></label>
       <label class="field">${say('staff.until')} <input type="time" name="until" required .value=${state.until}
         @change=${set('until')}></label></div>
-    ${state.isNow ? box(say('staff.sits-down'), 'here') : field(say('staff.weeks'), 'weeks', 1,
-      { type: 'number', least: 1 })}
-    ${reason()}`, { text: say('staff.book'), send });
+    ${
+      state.isNow
+        ? box(say('staff.sits-down'), 'here')
+        : field(say('staff.weeks'), 'weeks', 1, { type: 'number', least: 1 })
+    }
+    ${reason()}`,
+    { text: say('staff.book'), send },
+  );
 }
 
 /** @param {Record<string, string>} values */
@@ -130,7 +156,8 @@ async function send(values) {
     await ask('/v1/reservations', { verb: 'POST', body });
   } else {
     const body = {
-      user: String(user.id), reservations: [{ seat_id: seat, ...times }],
+      user: String(user.id),
+      reservations: [{ seat_id: seat, ...times }],
       weeks: Math.min(Number(values.weeks ?? 1), weeksMax),
     };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
@@ -139,4 +166,3 @@ async function send(values) {
   close();
   desk.page?.seatsChanged?.();
 }
-

@@ -11,8 +11,11 @@ import { desk, path } from '../desk.js';
 const columns = /** @type {const} */ (['seats', 'entries', 'first', 'second', 'other', 'none']);
 
 /** @returns {Promise<Draw[]>} */
-export const loadDraws = () => ask(`${path(desk.branch)}/draws`)
-  .then(({ draws }) => draws, (error) => (error.needsUpgrade ? [] : Promise.reject(error)));
+export const loadDraws = () =>
+  ask(`${path(desk.branch)}/draws`).then(
+    ({ draws }) => draws,
+    (error) => (error.needsUpgrade ? [] : Promise.reject(error)),
+  );
 
 /** @param {Draw} draw */
 function row(draw) {

@@ -56,8 +56,10 @@ function chooseHours(day, reservations) {
   const now = libraryNow().getTime();
   const times = [
     ...limited.flatMap((each) => [each.start, each.end]),
-    ...limited.length && limited.length === open.length ? [] : [start + usual.from * hour, start + usual.until * hour],
-    ...open.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : [],
+    ...(limited.length && limited.length === open.length
+      ? []
+      : [start + usual.from * hour, start + usual.until * hour]),
+    ...(open.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : []),
   ];
   const begins = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
   const ends = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
@@ -84,8 +86,8 @@ export function returnToNow() {
 }
 
 /** @param {number} at */
-const share = (at) => (100 * (Math.min(Math.max(at, shown.from), shown.until) - shown.from))
-  / (shown.until - shown.from);
+const share = (at) =>
+  (100 * (Math.min(Math.max(at, shown.from), shown.until) - shown.from)) / (shown.until - shown.from);
 
 /**
  * Returns the CSS position of a block. A block at the very end of the day stays wide enough to click.
@@ -114,7 +116,10 @@ export function dayGrid(day, reservations) {
       bySeat.set(seat ?? 0, [...(bySeat.get(seat ?? 0) ?? []), each]);
     }
   }
-  const letters = [...desk.live?.seats.values() ?? []].reduce((most, each) => Math.max(most, seatName(each).length), 0);
+  const letters = [...(desk.live?.seats.values() ?? [])].reduce(
+    (most, each) => Math.max(most, seatName(each).length),
+    0,
+  );
   return html`
     <section class="grid" aria-label=${say('staff.seats-by-hours')}
         .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 14)}rem`}
@@ -122,12 +127,24 @@ export function dayGrid(day, reservations) {
         @touchmove=${touchGuard} @contextmenu=${touchGuard}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
         <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
-      ${desk.areas.map(({ id }) => html`
+      ${desk.areas.map(
+        ({ id }) => html`
         <section class="area ${isFolded(id) ? 'folded' : ''}">${heading(id, day, reservations)}
-          ${isFolded(id) ? nothing : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
-            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`}</section>`)}
-      <p class="unseen" role="status">${moved ? sayOfSeat('staff.moving', moved.seat, {
-        name: moved.reservation.user_name ?? '', time: ending(new Date(moved.until)) }) : ''}</p>
+          ${
+            isFolded(id)
+              ? nothing
+              : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
+            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`
+          }</section>`,
+      )}
+      <p class="unseen" role="status">${
+        moved
+          ? sayOfSeat('staff.moving', moved.seat, {
+              name: moved.reservation.user_name ?? '',
+              time: ending(new Date(moved.until)),
+            })
+          : ''
+      }</p>
     </section>`;
 }
 
@@ -144,18 +161,27 @@ function revealFocused(event) {
 function nowMark() {
   const now = libraryNow().getTime();
   return now >= shown.from && now < shown.until
-    ? html`<i class="now" .style=${`inset-inline-start: ${share(now)}%`}></i>` : nothing;
+    ? html`<i class="now" .style=${`inset-inline-start: ${share(now)}%`}></i>`
+    : nothing;
 }
 
 /** @param {string | undefined} area @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 function heading(area, day, reservations) {
   const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   const all = seats(area).length;
-  const fold = () => { keep('folded', foldName(area), !isFolded(area)); show(); };
+  const fold = () => {
+    keep('folded', foldName(area), !isFolded(area));
+    show();
+  };
   return html`
     <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
-      <small>${!openOn(day, area).length ? say('staff.closed') : day.date === date(libraryNow())
-        ? say('staff.in-use', { used, all }) : seatCount(seats(area))}</small></button></h2>`;
+      <small>${
+        !openOn(day, area).length
+          ? say('staff.closed')
+          : day.date === date(libraryNow())
+            ? say('staff.in-use', { used, all })
+            : seatCount(seats(area))
+      }</small></button></h2>`;
 }
 
 /**
@@ -168,16 +194,23 @@ function closedHours(area, day) {
   return [shown.from, ...open.map((each) => each.end)]
     .map((from, at) => [share(from), share(open[at]?.start ?? shown.until)])
     .filter(([from, until]) => from < until)
-    .map(([from, until]) => html`
-      <i class="shut" .style=${`inset-inline-start: ${from}%; inline-size: ${until - from}%`}></i>`);
+    .map(
+      ([from, until]) => html`
+      <i class="shut" .style=${`inset-inline-start: ${from}%; inline-size: ${until - from}%`}></i>`,
+    );
 }
 
 /** @param {Seat} seat @param {Reservation[]} reservations */
 const line = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
     <button class="seat-name" aria-label=${sayOfSeat('staff.book-seat', seat.id)}
-      @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${seat.people && seat.people > 1
-        ? say('staff.people-at', { count: seat.people }) : seat.features?.includes('power') ? '⚡' : ''}</small>
+      @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${
+        seat.people && seat.people > 1
+          ? say('staff.people-at', { count: seat.people })
+          : seat.features?.includes('power')
+            ? '⚡'
+            : ''
+      }</small>
     </button>
     <div class="track">${closed(seat)}${lent(seat)}${reservations
       .filter((each) => each.status !== 'CANCELLED')
@@ -185,21 +218,30 @@ const line = (seat, reservations) => html`
 
 /** @param {Seat} seat */
 function closed(seat) {
-  const closures = (seat.closings ?? []).map((each) => (
-    { from: time(each.start_time).getTime(), until: time(each.end_time).getTime(), reason: each.reason }));
+  const closures = (seat.closings ?? []).map((each) => ({
+    from: time(each.start_time).getTime(),
+    until: time(each.end_time).getTime(),
+    reason: each.reason,
+  }));
   const now = libraryNow().getTime();
   const isForGood = isClosed(seat) && !closures.some(({ from, until }) => from <= now && until > now);
   return (isForGood ? [{ from: shown.from, until: shown.until, reason: '' }] : closures)
     .filter(({ from, until }) => from < shown.until && until > shown.from)
-    .map(({ from, until, reason }) => html`<span class="block blocked" .style=${place(from, until)}>
-      <span>${reason ? say('staff.closed-why', { reason }) : say('staff.closed')}</span></span>`);
+    .map(
+      ({ from, until, reason }) => html`<span class="block blocked" .style=${place(from, until)}>
+      <span>${reason ? say('staff.closed-why', { reason }) : say('staff.closed')}</span></span>`,
+    );
 }
 
 /** @param {Seat} seat */
-const lent = (seat) => seat.lent_periods.filter((each) => overlaps(each, new Date(shown.from), new Date(shown.until)))
-  .map(({ start_time: start, end_time: end }) => html`
+const lent = (seat) =>
+  seat.lent_periods
+    .filter((each) => overlaps(each, new Date(shown.from), new Date(shown.until)))
+    .map(
+      ({ start_time: start, end_time: end }) => html`
     <span class="block blocked lent" .style=${place(time(start).getTime(), time(end).getTime())}>
-      <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`);
+      <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`,
+    );
 
 const kinds = /** @type {const} */ ({
   CONFIRMED: ['due', '', 'staff.is-due'],
@@ -215,11 +257,14 @@ function block(each, others, seat) {
   const isLeft = moved?.reservation.id === each.id && !isMoved;
   const end = isMoved && moved ? moved.until : time(each.end_time).getTime();
   // End a no-show's block where the seat's next reservation starts.
-  const next = each.status === 'NO_SHOW' ? others.map((other) => time(other.start_time).getTime())
-    .filter((start) => start > from) : [];
+  const next =
+    each.status === 'NO_SHOW'
+      ? others.map((other) => time(other.start_time).getTime()).filter((start) => start > from)
+      : [];
   const until = Math.min(end, ...next);
   const [kind, mark, standing] = each.away
-    ? /** @type {const} */ (['out', '◷ ', 'staff.is-away']) : kinds[/** @type {keyof kinds} */ (each.status)];
+    ? /** @type {const} */ (['out', '◷ ', 'staff.is-away'])
+    : kinds[/** @type {keyof kinds} */ (each.status)];
   const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
   const said = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
   const times = `${clock(new Date(from))} – ${ending(new Date(end), new Date(from))}`;
@@ -228,8 +273,9 @@ function block(each, others, seat) {
     <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}
       title="${userName(each)}, ${times}, ${said}" aria-label="${userName(each)}, ${where}, ${times}, ${said}"
-      .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${each.away
-        ? ` · ${said}` : ''}</span></button>`;
+      .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${
+        each.away ? ` · ${said}` : ''
+      }</span></button>`;
 }
 
 /**
@@ -256,8 +302,14 @@ const isMovable = (each) => each?.status === 'CONFIRMED' || each?.status === 'CH
 const blockAt = (event) => /** @type {HTMLElement} */ (event.target).closest('.block[data-reservation]');
 
 /** @param {Reservation} reservation @returns {Move} */
-const begin = (reservation) => (moved && moved.reservation.id === reservation.id ? moved : {
-  reservation, seat: reservation.seat_id ?? 0, until: time(reservation.end_time).getTime() });
+const begin = (reservation) =>
+  moved && moved.reservation.id === reservation.id
+    ? moved
+    : {
+        reservation,
+        seat: reservation.seat_id ?? 0,
+        until: time(reservation.end_time).getTime(),
+      };
 
 /** Finishes a move by opening the form that asks for a reason and sends the change. */
 function drop() {
@@ -324,11 +376,14 @@ function carry(event, block, reservation) {
     if (!moved && Math.hypot(x, y) < moveMin) {
       return;
     }
-    const under = document.elementsFromPoint(now.clientX, now.clientY)
-      .map((each) => each.closest('[data-seat]')).find(Boolean);
-    moved = toEnd <= Math.min(edge, rectangle.width * edgePart)
-      ? { ...start, until: snapped(start.until + (x / width) * (shown.until - shown.from), reservation) }
-      : { ...start, seat: Number(/** @type {HTMLElement} */ (under)?.dataset.seat ?? start.seat) };
+    const under = document
+      .elementsFromPoint(now.clientX, now.clientY)
+      .map((each) => each.closest('[data-seat]'))
+      .find(Boolean);
+    moved =
+      toEnd <= Math.min(edge, rectangle.width * edgePart)
+        ? { ...start, until: snapped(start.until + (x / width) * (shown.until - shown.from), reservation) }
+        : { ...start, seat: Number(/** @type {HTMLElement} */ (under)?.dataset.seat ?? start.seat) };
     show();
   };
   const end = (/** @type {PointerEvent} */ up) => {

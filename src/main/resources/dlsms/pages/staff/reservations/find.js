@@ -42,8 +42,11 @@ async function search() {
   const people = text.length > 1 ? await findPeople(text) : [];
   if (text === state.text) {
     state.people = people;
-    state.seats = text ? seats().filter((each) => plain(seatName(each)).startsWith(plain(text)))
-      .slice(0, seatsMax) : [];
+    state.seats = text
+      ? seats()
+          .filter((each) => plain(seatName(each)).startsWith(plain(text)))
+          .slice(0, seatsMax)
+      : [];
     state.at = -1;
     state.searched = text;
     show();
@@ -62,14 +65,29 @@ function clear() {
 }
 
 /** @returns {Found[]} */
-const found = () => (state.text !== state.searched ? [] : [
-  ...state.people.map((each) => ({
-    key: `p${each.id}`, name: each.name ?? '', more: each.student_id ?? '',
-    go: () => { clear(); openPerson(each); } })),
-  ...state.seats.map((each) => ({
-    key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
-    go: () => { clear(); openSeat(each.id ?? 0, state.current); } })),
-]);
+const found = () =>
+  state.text !== state.searched
+    ? []
+    : [
+        ...state.people.map((each) => ({
+          key: `p${each.id}`,
+          name: each.name ?? '',
+          more: each.student_id ?? '',
+          go: () => {
+            clear();
+            openPerson(each);
+          },
+        })),
+        ...state.seats.map((each) => ({
+          key: `s${each.id}`,
+          name: sayOfSeat('staff.seat-named', each.id),
+          more: areaName(each.area),
+          go: () => {
+            clear();
+            openSeat(each.id ?? 0, state.current);
+          },
+        })),
+      ];
 
 /** @param {string} text */
 const isNumber = (text) => /^[1-9]\d{0,8}$/.test(text);
@@ -82,40 +100,46 @@ function note() {
   } else if (text !== state.searched) {
     return say('loading');
   }
-  return found().length ? moreHint(state.people)
+  return found().length
+    ? moreHint(state.people)
     : say(isNumber(text) ? 'today.found-number' : 'today.found-none', { number: text });
 }
 
 /** Finds the user by the reservation number that an offline phone shows. @param {string} text */
 async function holderOf(text) {
-  const reservation = isNumber(text) && await ask(`/v1/reservations/${text}`)
-    .catch((error) => ([400, 403, 404].includes(error.status) ? undefined : Promise.reject(error)));
+  const reservation =
+    isNumber(text)
+    && (await ask(`/v1/reservations/${text}`).catch((error) =>
+      [400, 403, 404].includes(error.status) ? undefined : Promise.reject(error),
+    ));
   return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - shownMillisMax
-    ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id) : undefined;
+    ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id)
+    : undefined;
 }
 
 /** Opens the user, seat or reservation that matches exactly, or the only result. */
-const take = () => attempt(async () => {
-  clearTimeout(state.next);
-  const { text } = state;
-  await search();
-  const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
-  const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
-  const all = found();
-  const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
-  const holder = match ? undefined : await holderOf(text);
-  const one = match ?? (all.length === 1 ? all[0] : undefined);
-  if (text !== state.text) {
-    return; // staff have typed on
-  } else if (holder) {
-    clear();
-    openPerson(holder, say('staff.reservation-number', { number: text }));
-  } else if (one) {
-    one.go();
-  } else if (text && !all.length) {
-    desk.problem = say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text });
-  }
-});
+const take = () =>
+  attempt(async () => {
+    clearTimeout(state.next);
+    const { text } = state;
+    await search();
+    const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
+    const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
+    const all = found();
+    const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
+    const holder = match ? undefined : await holderOf(text);
+    const one = match ?? (all.length === 1 ? all[0] : undefined);
+    if (text !== state.text) {
+      return; // staff have typed on
+    } else if (holder) {
+      clear();
+      openPerson(holder, say('staff.reservation-number', { number: text }));
+    } else if (one) {
+      one.go();
+    } else if (text && !all.length) {
+      desk.problem = say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text });
+    }
+  });
 
 /** @param {KeyboardEvent} event */
 function key(event) {
@@ -153,8 +177,14 @@ function typed(event) {
 
 // A scanner types wherever the focus is. Its number would be lost, and its Enter would press the focused button.
 addEventListener('keydown', (event) => {
-  if (/^\S$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey && !desk.dialog
-    && !document.activeElement?.matches('input, select, textarea')) {
+  if (
+    /^\S$/.test(event.key)
+    && !event.ctrlKey
+    && !event.metaKey
+    && !event.altKey
+    && !desk.dialog
+    && !document.activeElement?.matches('input, select, textarea')
+  ) {
     document.getElementById('find')?.focus();
   }
 });
@@ -175,11 +205,14 @@ export function finder(current) {
         @input=${typed} @keydown=${key}>
       <div class="results" ?hidden=${!all.length && !note()}>
         <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!all.length}>
-          ${all.map((each, at) => html`
+          ${all.map(
+            (each, at) => html`
             <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
-              <b>${each.name}</b> <small>${each.more}</small></li>`)}</ul>
+              <b>${each.name}</b> <small>${each.more}</small></li>`,
+          )}</ul>
         <p class="small" ?hidden=${!note()}>${note()}</p></div>
-      <p class="unseen" role="status">${all.length ? count('today.found', all.length)
-        : state.text === state.searched ? note() : ''}</p>
+      <p class="unseen" role="status">${
+        all.length ? count('today.found', all.length) : state.text === state.searched ? note() : ''
+      }</p>
     </div>`;
 }

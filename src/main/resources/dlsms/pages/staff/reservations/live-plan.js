@@ -22,8 +22,10 @@ const scaleMax = 1.2;
 
 const areaKey = () => `dlsms.area.${desk.branch}`;
 
-const shownArea = () => desk.areas.find(({ id }) => id === localStorage.getItem(areaKey()))
-  ?? desk.areas.find(({ id }) => !seats(id).every(isRoom)) ?? desk.areas[0];
+const shownArea = () =>
+  desk.areas.find(({ id }) => id === localStorage.getItem(areaKey()))
+  ?? desk.areas.find(({ id }) => !seats(id).every(isRoom))
+  ?? desk.areas[0];
 
 /** @param {Reservation[]} reservations */
 export function areaChoice(reservations) {
@@ -31,16 +33,22 @@ export function areaChoice(reservations) {
   const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   return html`
     <select name="plan-area" aria-label=${say('staff.area')}
-        @change=${(/** @type {Event} */ event) => { localStorage.setItem(areaKey(), value(event)); show(); }}>
+        @change=${(/** @type {Event} */ event) => {
+          localStorage.setItem(areaKey(), value(event));
+          show();
+        }}>
       ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
     </select>
     <small>${say('staff.in-use', { used, all: seats(area).length })}</small>`;
 }
 
 /** @param {Reservation[]} reservations */
-const holdersBySeat = (reservations) => new Map(reservations
-  .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= libraryNow()))
-  .map((each) => [each.seat_id, each]));
+const holdersBySeat = (reservations) =>
+  new Map(
+    reservations
+      .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= libraryNow()))
+      .map((each) => [each.seat_id, each]),
+  );
 
 /** @param {number} seat @param {Reservation[]} reservations */
 export function openSeat(seat, reservations) {
@@ -60,9 +68,16 @@ export function livePlan(today, reservations) {
   };
   return html`
     <div class="live-plan" @click=${pressed} @keydown=${moveFocus}>
-      ${room(seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)), [], area)}</div>
-    <p class="plan-key small" aria-hidden="true">${/** @type {const} */ (['free', 'taken', 'expected', 'closed'])
-    .map((kind) => html`<span><i class="seat ${kind}"></i>${say(`today.key-${kind}`)}</span>`)}</p>`;
+      ${room(
+        seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)),
+        [],
+        area,
+      )}</div>
+    <p class="plan-key small" aria-hidden="true">${
+      /** @type {const} */ (['free', 'taken', 'expected', 'closed']).map(
+        (kind) => html`<span><i class="seat ${kind}"></i>${say(`today.key-${kind}`)}</span>`,
+      )
+    }</p>`;
 }
 
 /**
@@ -74,7 +89,8 @@ export function livePlan(today, reservations) {
 function shownSeat(seat, holder, isAreaOpen) {
   const from = libraryNow();
   const until = new Date(+from + minute);
-  const now = holder ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
+  const now = holder
+    ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
     : standing(seat, { from, until, closing: isAreaOpen ? until : from }, []);
   const by = holder?.check_in_deadline;
   const isExpected = by && (holder.away || holder.status === 'CONFIRMED');
@@ -82,10 +98,13 @@ function shownSeat(seat, holder, isAreaOpen) {
   const label = [
     sayOfSeat('staff.seat-named', seat.id),
     holder && userName(holder),
-    isExpected ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(by))) })
+    isExpected
+      ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(by))) })
       : words(now.kind === 'free' ? { kind: 'free', until: undefined } : now),
     hasReport && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
-  ].filter(Boolean).join(', ');
+  ]
+    .filter(Boolean)
+    .join(', ');
   return { seat, now, fits: true, label, marks: `${isExpected ? 'expected' : ''} ${hasReport ? 'reported' : ''}` };
 }
 

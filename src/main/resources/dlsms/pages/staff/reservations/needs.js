@@ -19,8 +19,9 @@ export function needs(reservations) {
   const items = allItems(reservations);
   return html`
     <section class="card needs"><h2>${say('today.needs')}</h2>
-      ${items.length ? html`<ul>${items}</ul>`
-    : withSeats(() => html`<p class="small">${say('today.needs-none')}</p>`)}</section>`;
+      ${
+        items.length ? html`<ul>${items}</ul>` : withSeats(() => html`<p class="small">${say('today.needs-none')}</p>`)
+      }</section>`;
 }
 
 export const needCount = () => allItems([]).length;
@@ -28,19 +29,36 @@ export const needCount = () => allItems([]).length;
 /** @param {Reservation[]} reservations */
 function allItems(reservations) {
   const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
-  const reported = [...desk.live?.seats.values() ?? []]
-    .filter((seat) => seat.report && isReported(seat, libraryNow())).sort((one, other) => at(other) - at(one));
+  const reported = [...(desk.live?.seats.values() ?? [])]
+    .filter((seat) => seat.report && isReported(seat, libraryNow()))
+    .sort((one, other) => at(other) - at(one));
   const { awaited, overdue } = lendingAttention();
   return [
-    ...attention().screensOff.map((each) => html`<li class="screens-off">
-      <p>${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p></li>`),
+    ...attention().screensOff.map(
+      (each) => html`<li class="screens-off">
+      <p>${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p></li>`,
+    ),
     ...reported.map((seat) => report(seat, reservations)),
     ...unresolved(reported, reservations),
     ...approvals(),
-    ...awaited.map((each) => linked(say('lending.number-waits', { title: each.terms.title }),
-      `#loans/allocations/${each.id}`, say('lending.enter-number'))),
-    ...overdue ? [linked(overdue > overdueMax ? say('lending.overdue-more', { count: overdueMax })
-      : count('lending.overdue', overdue), '#loans/overdue', say('lending.show-overdue'))] : [],
+    ...awaited.map((each) =>
+      linked(
+        say('lending.number-waits', { title: each.terms.title }),
+        `#loans/allocations/${each.id}`,
+        say('lending.enter-number'),
+      ),
+    ),
+    ...(overdue
+      ? [
+          linked(
+            overdue > overdueMax
+              ? say('lending.overdue-more', { count: overdueMax })
+              : count('lending.overdue', overdue),
+            '#loans/overdue',
+            say('lending.show-overdue'),
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -55,8 +73,10 @@ const heading = (seat, problem) => html`
   <p class="small">${say('today.reported-at', { time: clock(time(problem?.create_time)) })}</p>`;
 
 /** @param {Reservation} each */
-const reporter = (each) => html`<button class="name" @click=${() => openReservation(each)}>${each.user_name}${
-  each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''}</button>`;
+const reporter = (each) =>
+  html`<button class="name" @click=${() => openReservation(each)}>${each.user_name}${
+    each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''
+  }</button>`;
 
 /** @param {Seat} seat @param {Reservation[]} reservations */
 function report({ id, report: open }, reservations) {
@@ -69,9 +89,13 @@ function report({ id, report: open }, reservations) {
 }
 
 /** @param {number} seat @param {boolean} closes whether to close the seat for the rest of the day */
-const endReport = (seat, closes) => attempt(async () => {
-  await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: closes } });
-}, say(closes ? 'staff.said-closed-today' : 'staff.said-report-ended'));
+const endReport = (seat, closes) =>
+  attempt(
+    async () => {
+      await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: closes } });
+    },
+    say(closes ? 'staff.said-closed-today' : 'staff.said-report-ended'),
+  );
 
 /**
  * Returns the items for users who still hold a seat that they reported, although the seat has no open report. Below
@@ -79,7 +103,8 @@ const endReport = (seat, closes) => attempt(async () => {
  * @param {Seat[]} reported
  * @param {Reservation[]} reservations
  */
-const unresolved = (reported, reservations) => reservations
-  .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
-  .filter((each) => !reported.some(({ id }) => id === each.seat_id))
-  .map((each) => html`<li>${heading(each.seat_id, each.seat_problem)}${reporter(each)}</li>`);
+const unresolved = (reported, reservations) =>
+  reservations
+    .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
+    .filter((each) => !reported.some(({ id }) => id === each.seat_id))
+    .map((each) => html`<li>${heading(each.seat_id, each.seat_problem)}${reporter(each)}</li>`);

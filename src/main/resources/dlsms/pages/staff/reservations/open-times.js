@@ -38,13 +38,22 @@ export async function loadOpenTimes(day) {
   // Start a day earlier, because that day's opening period may last past midnight.
   const before = new Date(Date.parse(day.date ?? '') - 24 * 3_600_000).toISOString().slice(0, 10);
   /** @param {string} area @returns {Promise<[string, Period[]]>} */
-  const load = async (area) => [area, periods((await ask(
-    `${path(branch)}/openDays?from_date=${before}&day_count=${daysAhead}&area=${encodeURIComponent(area)}`)).days)];
+  const load = async (area) => [
+    area,
+    periods(
+      (
+        await ask(
+          `${path(branch)}/openDays?from_date=${before}&day_count=${daysAhead}&area=${encodeURIComponent(area)}`,
+        )
+      ).days,
+    ),
+  ];
   /** @type {[{opening_hours: Schemas['OpeningHours'][]}, [string, Period[]]]} */
   const [all, whole] = await Promise.all([ask('/v1/openingHours'), load('')]);
   const own = desk.areas.filter(({ id }) =>
-    all.opening_hours.some((each) => each.branch === branch && each.area === id));
-  return { of, at: Date.now(), periods: new Map([whole, ...await Promise.all(own.map(({ id = '' }) => load(id)))]) };
+    all.opening_hours.some((each) => each.branch === branch && each.area === id),
+  );
+  return { of, at: Date.now(), periods: new Map([whole, ...(await Promise.all(own.map(({ id = '' }) => load(id))))]) };
 }
 
 /** @param {typeof known} loaded */
@@ -77,9 +86,16 @@ export function closedNotice(day) {
   return html`
     <p class="closed-day"><b>${say('today.closed-on', { day: fullDay(time(day.start_time)) })}</b>
       ${day.reason ? html`<bdi>${day.reason}</bdi>` : nothing}
-      ${open.length ? html`<span>${say('today.open-areas', { areas: open.map(({ id }) => areaName(id)).join(', ') })}
-        </span>` : nothing}
-      ${next ? html`<span>${say('today.opens-again', { time: dayAndTime(new Date(next.start).toISOString()) })}</span>`
-        : nothing}
+      ${
+        open.length
+          ? html`<span>${say('today.open-areas', { areas: open.map(({ id }) => areaName(id)).join(', ') })}
+        </span>`
+          : nothing
+      }
+      ${
+        next
+          ? html`<span>${say('today.opens-again', { time: dayAndTime(new Date(next.start).toISOString()) })}</span>`
+          : nothing
+      }
       <a href="#hours">${say('staff.hours')}</a></p>`;
 }

@@ -14,16 +14,20 @@ import { field, form, obstacle, reason, seatChoices, select, uncertainty } from 
 const act = (each, what, body = {}) => ask(`/v1/reservations/${each.id}:${what}`, { verb: 'POST', body });
 
 /** @param {Reservation} each */
-export const userName = (each) => (each.user_id ? each.user_name ?? '' : say('staff.imported-nameless'));
+export const userName = (each) => (each.user_id ? (each.user_name ?? '') : say('staff.imported-nameless'));
 
 /**
  * Checks a user in, either on arrival or after a break.
  * @param {Reservation} each
  */
-export const checkIn = (each) => attempt(async () => {
-  await act(each, 'checkIn');
-  desk.page?.seatsChanged?.();
-}, sayOfSeat('staff.said-here', each.seat_id, { name: each.user_name ?? '' }));
+export const checkIn = (each) =>
+  attempt(
+    async () => {
+      await act(each, 'checkIn');
+      desk.page?.seatsChanged?.();
+    },
+    sayOfSeat('staff.said-here', each.seat_id, { name: each.user_name ?? '' }),
+  );
 
 /** @param {Reservation} each */
 export const isOpen = (each) => each.status === 'CONFIRMED' || each.status === 'CHECKED_IN';
@@ -64,18 +68,32 @@ export function people(each) {
   const { people: all = 0, guests = [], confirmations_needed: needed = 0, confirm_deadline: by } = each.party ?? {};
   return html`
     ${all ? html`<p>${count('staff.party', all)}</p>` : nothing}
-    ${guests.length ? html`<ul class="guests" aria-label=${say('staff.guests')}>${guests.map((guest) => html`
+    ${
+      guests.length
+        ? html`<ul class="guests" aria-label=${say('staff.guests')}>${guests.map(
+            (guest) => html`
       <li>${guest.name ? `${guest.name} (${guest.invited_as})` : guest.invited_as}
-        <span class="small">${say(guest.answer === 'CONFIRMED' ? 'staff.guest-confirmed'
-          : guest.answer === 'DECLINED' ? 'staff.guest-declined' : 'staff.guest-invited')}</span></li>`)}</ul>`
-      : nothing}
-    ${by && isOpen(each) ? html`<p class="small">
-      ${count('staff.confirm', needed, { time: dayAndDeadline(by) })}</p>` : nothing}`;
+        <span class="small">${say(
+          guest.answer === 'CONFIRMED'
+            ? 'staff.guest-confirmed'
+            : guest.answer === 'DECLINED'
+              ? 'staff.guest-declined'
+              : 'staff.guest-invited',
+        )}</span></li>`,
+          )}</ul>`
+        : nothing
+    }
+    ${
+      by && isOpen(each)
+        ? html`<p class="small">
+      ${count('staff.confirm', needed, { time: dayAndDeadline(by) })}</p>`
+        : nothing
+    }`;
 }
 
 /** @param {Reservation} each */
 export const roomAnswer = ({ room_answer: answer }) =>
-  (answer ? html`<span class="room-answer">${say('staff.room-answer', { answer })}</span>` : nothing);
+  answer ? html`<span class="room-answer">${say('staff.room-answer', { answer })}</span>` : nothing;
 
 /** The API names of the proof-of-presence methods. */
 export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
@@ -83,7 +101,8 @@ export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate'])
 /** @param {Reservation} each */
 function particulars(each) {
   const proof = proofs.find((kind) => kind === each.proof);
-  return each.party || each.room_answer || proof ? html`<div class="particulars">
+  return each.party || each.room_answer || proof
+    ? html`<div class="particulars">
     ${roomAnswer(each)}${people(each)}
     ${each.party?.approved ? html`<p>${say('staff.is-approved')}</p>` : nothing}
     ${proof ? html`<p>${say('staff.proven-by', { proof: say(`staff.proof-${proof}`) })}</p>` : nothing}</div>`
@@ -99,11 +118,19 @@ export function standing(each) {
     return say('staff.needs-no-check-in');
   }
   const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
-  const text = each.reported_empty && isOpen(each) ? 'staff.is-reported'
-    : each.away ? 'staff.is-away' : /** @type {const} */ ({
-      CONFIRMED: 'staff.is-due', CHECKED_IN: 'staff.is-here', COMPLETED: 'staff.is-over',
-      CANCELLED: 'staff.is-cancelled', NO_SHOW: 'staff.did-not-come', STATUS_UNSPECIFIED: 'staff.is-over',
-    })[each.status ?? 'STATUS_UNSPECIFIED'];
+  const text =
+    each.reported_empty && isOpen(each)
+      ? 'staff.is-reported'
+      : each.away
+        ? 'staff.is-away'
+        : /** @type {const} */ ({
+            CONFIRMED: 'staff.is-due',
+            CHECKED_IN: 'staff.is-here',
+            COMPLETED: 'staff.is-over',
+            CANCELLED: 'staff.is-cancelled',
+            NO_SHOW: 'staff.did-not-come',
+            STATUS_UNSPECIFIED: 'staff.is-over',
+          })[each.status ?? 'STATUS_UNSPECIFIED'];
   return say(text, { time: by });
 }
 
@@ -131,9 +158,11 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   const isHere = each.status === 'CHECKED_IN' && !each.away;
   const fits = (/** @type {import('../desk.js').Seat} */ seat) =>
     seat.id === wanted.seat || (seat.people || 1) >= (each.party?.people ?? 1);
-  const note = (/** @type {import('../desk.js').Seat} */ seat) => (seat.id === each.seat_id ? ''
-    : obstacle(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time))
-      || uncertainty(seat, time(each.end_time)));
+  const note = (/** @type {import('../desk.js').Seat} */ seat) =>
+    seat.id === each.seat_id
+      ? ''
+      : obstacle(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time))
+        || uncertainty(seat, time(each.end_time));
   const done = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();
@@ -142,36 +171,61 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   const why = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
   const press = (/** @type {() => Promise<unknown>} */ work, /** @type {import('../../words.js').Text} */ said) =>
     attempt(() => done(work()), sayOfSeat(said, each.seat_id, { name: each.user_name ?? '' }));
-  const first = !isOpen(each) ? nothing : awaitsApproval(each) ? html`
+  const first = !isOpen(each)
+    ? nothing
+    : awaitsApproval(each)
+      ? html`
     <button type="button" @click=${() => press(() => decide(each, true, why()), 'staff.said-approved')}>
       ${say('staff.approve')}</button>
     <button type="button" class="danger"
       @click=${() => press(() => decide(each, false, why()), 'staff.said-refused')}>
-      ${say('staff.refuse')}</button>` : isHere ? html`
+      ${say('staff.refuse')}</button>`
+      : isHere
+        ? html`
     <button type="button" autofocus
       @click=${() => press(() => act(each, 'end', { reason: why() }), 'staff.said-ended')}>
-      ${say('staff.end')}</button>` : isFarAhead(each) ? nothing : html`
+      ${say('staff.end')}</button>`
+        : isFarAhead(each)
+          ? nothing
+          : html`
     <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
       ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
-  open(() => form(userName(each), html`
+  open(() =>
+    form(
+      userName(each),
+      html`
     <p>${sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) })}<br>
       ${span(each)}<br><span class="small">${[standing(each), each.student_id].filter(Boolean).join(' · ')}</span></p>
     ${particulars(each)}
-    ${isOpen(each) ? html`<div class="pair">
+    ${
+      isOpen(each)
+        ? html`<div class="pair">
       ${select(seatKind(wanted.seat), 'seat', seatChoices(fits, note), wanted.seat)}
       ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
-      ${awaitsApproval(each) ? reason()
-        : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })}` : nothing}`,
-  isOpen(each) ? {
-    text: say('staff.change'),
-    said: say('staff.said-changed', { name: each.user_name ?? '' }),
-    send: (values) => done(
-      change(each, { seat: Number(values.seat), until: endOf(each, values.until) }, values.reason)),
-  } : undefined,
-  awaitsApproval(each) ? first : isOpen(each) ? html`${first}
+      ${
+        awaitsApproval(each)
+          ? reason()
+          : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })
+      }`
+        : nothing
+    }`,
+      isOpen(each)
+        ? {
+            text: say('staff.change'),
+            said: say('staff.said-changed', { name: each.user_name ?? '' }),
+            send: (values) =>
+              done(change(each, { seat: Number(values.seat), until: endOf(each, values.until) }, values.reason)),
+          }
+        : undefined,
+      awaitsApproval(each)
+        ? first
+        : isOpen(each)
+          ? html`${first}
     <button type="button" class="danger" @click=${() =>
       press(() => act(each, 'cancel', { reason: why() }), 'staff.said-cancelled')}>${say('staff.cancel')}</button>`
-    : nothing));
+          : nothing,
+    ),
+  );
 }
 
 /**
@@ -184,4 +238,3 @@ function endOf(each, clockTime) {
   const sameDay = moment(date(start), clockTime);
   return sameDay > start ? sameDay : moment(date(new Date(start.getTime() + 24 * 3_600_000)), clockTime);
 }
-

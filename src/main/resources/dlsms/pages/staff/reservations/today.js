@@ -94,7 +94,10 @@ async function read() {
 }
 
 // A refresh that succeeds clears the message of a failed search, so it must include that search.
-const refresh = () => look(async () => { await Promise.all([read(), searchAgain()]); });
+const refresh = () =>
+  look(async () => {
+    await Promise.all([read(), searchAgain()]);
+  });
 
 function refreshSoon() {
   state.next ??= setTimeout(refresh, Math.max(restMillis, restTimes * state.tookMillis));
@@ -108,7 +111,9 @@ export const today = {
   enter() {
     state.day = undefined;
     forgetOpenTimes();
-    load(async () => { await Promise.all([read(), loadAttention(), loadLending()]); });
+    load(async () => {
+      await Promise.all([read(), loadAttention(), loadLending()]);
+    });
   },
   drawn() {
     keepNearNow();
@@ -129,7 +134,9 @@ export const today = {
 
 function work() {
   const day = state.asked === [desk.branch, state.date].join() ? state.day : undefined;
-  return !state.day ? loading() : html`
+  return !state.day
+    ? loading()
+    : html`
     <div class="work">
       <div class="todo" @focusin=${keepFocus}>${needs(state.current)}
         <section class="card right-now"><h2>${say('today.right-now')}</h2>${due()}${away()}${waiting()}</section></div>
@@ -137,8 +144,11 @@ function work() {
         <div class="row views">${isPlanShown() ? areaChoice(state.current) : nothing}<span class="grow"></span>
           <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
         <div role="status">${day ? closedNotice(day) : nothing}</div>
-        ${!day ? loading()
-    : withSeats(() => (isPlanShown() ? livePlan(day, state.current) : dayGrid(day, state.reservations)))}</section>
+        ${
+          !day
+            ? loading()
+            : withSeats(() => (isPlanShown() ? livePlan(day, state.current) : dayGrid(day, state.reservations)))
+        }</section>
     </div>`;
 }
 
@@ -146,8 +156,8 @@ function work() {
 const choices = 'today';
 
 /** The plan shows the present, so other days have only the timeline. */
-const isPlanShown = () => !kept(choices).includes('timeline') && desk.areas.length > 0
-  && (!state.date || state.date === date(libraryNow()));
+const isPlanShown = () =>
+  !kept(choices).includes('timeline') && desk.areas.length > 0 && (!state.date || state.date === date(libraryNow()));
 
 /** @param {import('../../words.js').Text} title @param {boolean} isPlan */
 const viewButton = (title, isPlan) => html`
@@ -175,15 +185,20 @@ function summary() {
   const usable = seats().filter((seat) => !isClosed(seat) && !lentAt(seat, now)).length;
   const lent = seats().filter((seat) => lentAt(seat, now)).length;
   const used = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
-  const next = state.current.filter((each) => each.status === 'CONFIRMED'
-    && time(each.start_time).getTime() < now.getTime() + hour).length;
+  const next = state.current.filter(
+    (each) => each.status === 'CONFIRMED' && time(each.start_time).getTime() < now.getTime() + hour,
+  ).length;
   const missed = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
-  return !usable || !state.day || !(used || next || state.day.open_periods?.length) ? '' : [
-    say('staff.in-use', { used, all: usable }),
-    lent ? say('staff.lent-count', { count: lent }) : '',
-    next ? count('staff.due-count', next) : '',
-    missed ? count('today.missed', missed) : '',
-  ].filter(Boolean).join(' · ');
+  return !usable || !state.day || !(used || next || state.day.open_periods?.length)
+    ? ''
+    : [
+        say('staff.in-use', { used, all: usable }),
+        lent ? say('staff.lent-count', { count: lent }) : '',
+        next ? count('staff.due-count', next) : '',
+        missed ? count('today.missed', missed) : '',
+      ]
+        .filter(Boolean)
+        .join(' · ');
 }
 
 /** @param {number} days */
@@ -225,10 +240,18 @@ function list(name, rows) {
   const isUnfolded = kept(choices).includes(name);
   return html`
     <h3><button class="count" data-list=${name} aria-expanded=${isUnfolded}
-      @click=${() => { keep(choices, name, !isUnfolded); show(); }}>${say(`staff.${name}`)} <b>${rows.length}</b>
+      @click=${() => {
+        keep(choices, name, !isUnfolded);
+        show();
+      }}>${say(`staff.${name}`)} <b>${rows.length}</b>
     </button></h3>
-    ${!isUnfolded ? nothing
-    : rows.length ? html`<ul>${rows}</ul>` : html`<p class="small">${say(`staff.none-${name}`)}</p>`}`;
+    ${
+      !isUnfolded
+        ? nothing
+        : rows.length
+          ? html`<ul>${rows}</ul>`
+          : html`<p class="small">${say(`staff.none-${name}`)}</p>`
+    }`;
 }
 
 /** @param {Reservation} each @param {import('../../words.js').Text} action */
@@ -249,29 +272,46 @@ const seatOf = (id) => html`
   <b><span class="unseen">${seatKind(id)} </span>${id ? seatNameOf(id) : say('staff.any')}</b>`;
 
 /** @param {Reservation} one @param {Reservation} other */
-const byDeadline = (one, other) => time(one.check_in_deadline ?? one.start_time).getTime()
-  - time(other.check_in_deadline ?? other.start_time).getTime();
+const byDeadline = (one, other) =>
+  time(one.check_in_deadline ?? one.start_time).getTime() - time(other.check_in_deadline ?? other.start_time).getTime();
 
 function due() {
   const until = libraryNow().getTime() + soon;
   const those = state.current
     .filter((each) => each.status === 'CONFIRMED' && each.check_in_deadline && time(each.start_time).getTime() <= until)
     .sort(byDeadline);
-  return list('due', those.map((each) => person(each, 'staff.check-in')));
+  return list(
+    'due',
+    those.map((each) => person(each, 'staff.check-in')),
+  );
 }
 
 function away() {
   const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
-  return list('away', those.map((each) => person(each, 'staff.is-back')));
+  return list(
+    'away',
+    those.map((each) => person(each, 'staff.is-back')),
+  );
 }
 
 function waiting() {
-  return list('waiting', state.waiting.map((each) => html`<li>
+  return list(
+    'waiting',
+    state.waiting.map(
+      (each) => html`<li>
     <span class="name">${each.user_name}</span>
     <small>${seatOf(each.seat_id)}
       <time>${`${say('staff.since')} ${clock(time(each.create_time))}`}</time></small>
     <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
-      @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-        seat: each.offered_seat_id, like: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
-      ${say('staff.give-seat')}</button></li>`));
+      @click=${() =>
+        bookFor({
+          user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
+          seat: each.offered_seat_id,
+          like: each.seat_id,
+          from: each.desired_time,
+          until: each.desired_end_time,
+        })}>
+      ${say('staff.give-seat')}</button></li>`,
+    ),
+  );
 }

@@ -42,41 +42,62 @@ export const waiting = {
   },
   view: () => html`
     <div class="title"><h1>${say('staff.waiting')}</h1></div>
-    ${loaded(() => html`
+    ${loaded(
+      () => html`
       ${state.draws.length ? dailyDraws(state.draws) : nothing}
       <p class="lead">${say('staff.waiting-how')}</p>
-      ${state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`)}`,
+      ${state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`,
+    )}`,
 };
 
 /** @param {string | undefined} text */
 const when = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
 
 /** @param {any} each */
-const wanted = (each) => (!each.desired_time ? say('staff.any-time')
-  : `${when(each.desired_time)}${each.desired_end_time
-    ? ` – ${ending(time(each.desired_end_time), time(each.desired_time))}` : ''}`);
+const wanted = (each) =>
+  !each.desired_time
+    ? say('staff.any-time')
+    : `${when(each.desired_time)}${
+        each.desired_end_time ? ` – ${ending(time(each.desired_end_time), time(each.desired_time))}` : ''
+      }`;
 
 /** @param {any} each */
-const stands = (each) => (!each.notify_time ? say('staff.waits-since', { time: when(each.create_time) })
-  : each.offer_end_time ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id,
-    { time: clock(deadline(time(each.offer_end_time))) })
-    : say('staff.told', { time: when(each.notify_time) }));
+const stands = (each) =>
+  !each.notify_time
+    ? say('staff.waits-since', { time: when(each.create_time) })
+    : each.offer_end_time
+      ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id, {
+          time: clock(deadline(time(each.offer_end_time))),
+        })
+      : say('staff.told', { time: when(each.notify_time) });
 
 const table = () => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.waiting')}><table class="table">
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.seat')}</th>
       <th scope="col">${say('staff.wanted')}</th><th scope="col">${say('staff.standing')}</th>
       <th scope="col"><span class="unseen">${say('staff.what-to-do')}</span></th></tr></thead>
-    <tbody>${state.entries.map((each) => html`<tr>
+    <tbody>${state.entries.map(
+      (each) => html`<tr>
       <td><b>${each.user_name}</b><br><small>${each.student_id}</small></td>
       <td>${each.seat_id ? seatNameOf(each.seat_id) : areaName(each.area) || say('staff.any')}</td>
       <td>${wanted(each)}</td><td>${stands(each)}</td>
       <td class="number">
-        <button @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-          seat: each.offered_seat_id, like: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
+        <button @click=${() =>
+          bookFor({
+            user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
+            seat: each.offered_seat_id,
+            like: each.seat_id,
+            from: each.desired_time,
+            until: each.desired_end_time,
+          })}>
           ${say('staff.give-seat')}</button>
-        <button @click=${() => attempt(async () => {
-          await ask(`/v1/waitlist/${each.id}`, { verb: 'DELETE' });
-          await refresh();
-        }, say('staff.said-off-list', { name: each.user_name }))}>${say('staff.off-list')}</button></td></tr>`)}</tbody>
+        <button @click=${() =>
+          attempt(
+            async () => {
+              await ask(`/v1/waitlist/${each.id}`, { verb: 'DELETE' });
+              await refresh();
+            },
+            say('staff.said-off-list', { name: each.user_name }),
+          )}>${say('staff.off-list')}</button></td></tr>`,
+    )}</tbody>
   </table></div>`;

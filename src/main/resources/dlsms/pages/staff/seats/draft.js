@@ -39,8 +39,12 @@ export class Draft {
     this.count = 0;
     /** @type {Item[]} */
     this.items = [
-      ...shapes.map((each) => (
-        { ...stretched(each, this.extent), key: this.key(), kind: kindOf(each.kind), text: each.text ?? '' })),
+      ...shapes.map((each) => ({
+        ...stretched(each, this.extent),
+        key: this.key(),
+        kind: kindOf(each.kind),
+        text: each.text ?? '',
+      })),
       ...placed.map((seat) => {
         const { x, y } = stretched(place(seat), this.extent);
         return this.seat(seat, x - this.cell / 2, y - this.cell / 2);
@@ -59,10 +63,18 @@ export class Draft {
     const others = seats.filter((seat) => !seat.position);
     this.addedCount = others.length;
     const { width, height } = this.extent;
-    const columns = Math.max(1,
-      Math.min(Math.max(10, Math.ceil(Math.sqrt(others.length * width / height))), Math.floor(width / this.cell) - 1));
+    const columns = Math.max(
+      1,
+      Math.min(Math.max(10, Math.ceil(Math.sqrt((others.length * width) / height))), Math.floor(width / this.cell) - 1),
+    );
     if (others.length) {
-      this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), columns)];
+      this.items = [
+        ...this.items,
+        ...this.inRows(
+          others.map((seat) => this.seat(seat, 0, 0)),
+          columns,
+        ),
+      ];
     }
   }
 
@@ -93,13 +105,29 @@ export class Draft {
    */
   convert(how) {
     const { cell } = this;
-    const versions = new Map([this.items, this.saved, ...this.before, ...this.after].map((items) => [items,
-      items.map(how).map((each) => (each.kind !== 'SEAT' ? each : {
-        ...each, width: cell, height: cell, x: each.x + (each.width - cell) / 2, y: each.y + (each.height - cell) / 2,
-      }))]));
+    const versions = new Map(
+      [this.items, this.saved, ...this.before, ...this.after].map((items) => [
+        items,
+        items.map(how).map((each) =>
+          each.kind !== 'SEAT'
+            ? each
+            : {
+                ...each,
+                width: cell,
+                height: cell,
+                x: each.x + (each.width - cell) / 2,
+                y: each.y + (each.height - cell) / 2,
+              },
+        ),
+      ]),
+    );
     const converted = (/** @type {Item[]} */ items) => versions.get(items) ?? items;
-    Object.assign(this, { items: converted(this.items), saved: converted(this.saved),
-      before: this.before.map(converted), after: this.after.map(converted) });
+    Object.assign(this, {
+      items: converted(this.items),
+      saved: converted(this.saved),
+      before: this.before.map(converted),
+      after: this.after.map(converted),
+    });
   }
 
   key() {
@@ -109,8 +137,18 @@ export class Draft {
 
   /** @param {Partial<import('../desk.js').Seat>} seat @param {number} x @param {number} y @returns {Item} */
   seat(seat, x, y) {
-    return { key: this.key(), kind: 'SEAT', x, y, width: this.cell, height: this.cell, id: seat.id,
-      text: seat.label ?? '', features: seat.features ?? [], people: seat.people ?? 1 };
+    return {
+      key: this.key(),
+      kind: 'SEAT',
+      x,
+      y,
+      width: this.cell,
+      height: this.cell,
+      id: seat.id,
+      text: seat.label ?? '',
+      features: seat.features ?? [],
+      people: seat.people ?? 1,
+    };
   }
 
   /**
@@ -146,11 +184,15 @@ export class Draft {
 
   /** Returns a free position for each seat that covers another. Of two such seats, the selected one has to move. */
   overlaps() {
-    const seats = this.items.filter((each) => each.kind === 'SEAT')
+    const seats = this.items
+      .filter((each) => each.kind === 'SEAT')
       .sort((one, other) => Number(this.chosen.has(one.key)) - Number(this.chosen.has(other.key)));
     const limit = { x: this.extent.width - this.cell, y: this.extent.height - this.cell };
-    return new Map(separate(seats, this.cell, limit)
-      .flatMap((spot, at) => (spot === seats[at] ? [] : [/** @type {const} */ ([seats[at], spot])])));
+    return new Map(
+      separate(seats, this.cell, limit).flatMap((spot, at) =>
+        spot === seats[at] ? [] : [/** @type {const} */ ([seats[at], spot])],
+      ),
+    );
   }
 
   moveApart() {
@@ -206,7 +248,8 @@ export class Draft {
 
   /** The selected items, in reading order. */
   get those() {
-    return this.items.filter((each) => this.chosen.has(each.key))
+    return this.items
+      .filter((each) => this.chosen.has(each.key))
       .sort((one, other) => (Math.abs(one.y - other.y) < this.cell / 2 ? one.x - other.x : one.y - other.y));
   }
 
@@ -225,9 +268,13 @@ export class Draft {
     const least = item.kind === 'SEAT' ? this.cell : this.cell / 2;
     const width = Math.min(Math.max(Math.round(item.width), least), this.extent.width);
     const height = Math.min(Math.max(Math.round(item.height), least), this.extent.height);
-    return { ...item, width, height,
+    return {
+      ...item,
+      width,
+      height,
       x: Math.min(Math.max(Math.round(item.x), 0), this.extent.width - width),
-      y: Math.min(Math.max(Math.round(item.y), 0), this.extent.height - height) };
+      y: Math.min(Math.max(Math.round(item.y), 0), this.extent.height - height),
+    };
   }
 
   /** The distance by which items move. It is finer on a picture, whose desks follow no grid. */
@@ -250,8 +297,9 @@ export class Draft {
 
   /** @param {number} width @param {number} height */
   resize(width, height) {
-    this.changeThose((each) => (each.kind === 'SEAT' ? {}
-      : { width: each.width + width, height: each.height + height }));
+    this.changeThose((each) =>
+      each.kind === 'SEAT' ? {} : { width: each.width + width, height: each.height + height },
+    );
   }
 
   /**
@@ -266,8 +314,8 @@ export class Draft {
   /** Spaces the selected items evenly between the outermost two. */
   spread() {
     const { those } = this;
-    const width = (/** @type {'x' | 'y'} */ axis) => Math.max(...those.map((each) => each[axis]))
-      - Math.min(...those.map((each) => each[axis]));
+    const width = (/** @type {'x' | 'y'} */ axis) =>
+      Math.max(...those.map((each) => each[axis])) - Math.min(...those.map((each) => each[axis]));
     const axis = width('x') >= width('y') ? 'x' : 'y';
     const order = [...those].sort((one, other) => one[axis] - other[axis]);
     const step = width(axis) / Math.max(order.length - 1, 1);
@@ -278,15 +326,21 @@ export class Draft {
   /** Copies the selected items. The labels of new seats continue the numbering. */
   copy() {
     let last = this.lastLabel;
-    const right = Math.max(...this.those.map((each) => each.x + each.width))
-      - Math.min(...this.those.map((each) => each.x));
+    const right =
+      Math.max(...this.those.map((each) => each.x + each.width)) - Math.min(...this.those.map((each) => each.x));
     const bottom = Math.max(...this.those.map((each) => each.y + each.height));
     const isRoomBelow = bottom + this.cell + right < this.extent.height;
     const height = bottom - Math.min(...this.those.map((each) => each.y)) + this.cell;
     const copies = this.those.map((each) => {
       last = each.kind === 'SEAT' ? labelAfter(last, 1) : last;
-      return this.inside({ ...each, key: this.key(), id: undefined, text: each.kind === 'SEAT' ? last : each.text,
-        x: isRoomBelow ? each.x : each.x + right + this.cell, y: isRoomBelow ? each.y + height : each.y });
+      return this.inside({
+        ...each,
+        key: this.key(),
+        id: undefined,
+        text: each.kind === 'SEAT' ? last : each.text,
+        x: isRoomBelow ? each.x : each.x + right + this.cell,
+        y: isRoomBelow ? each.y + height : each.y,
+      });
     });
     this.change([...this.items, ...copies]);
     this.choose(copies);
@@ -304,13 +358,19 @@ export class Draft {
    */
   addRows(rows, columns, label, /** @type {string[]} */ features) {
     const seats = Array.from({ length: rows * columns }, (_, at) =>
-      this.seat({ label: labelAfter(label, at), features }, 0, 0));
+      this.seat({ label: labelAfter(label, at), features }, 0, 0),
+    );
     this.add(this.inRows(seats, columns));
   }
 
   get lastLabel() {
-    return this.items.filter((each) => each.kind === 'SEAT').map((each) => each.text)
-      .sort(byNumber.compare).pop() ?? '';
+    return (
+      this.items
+        .filter((each) => each.kind === 'SEAT')
+        .map((each) => each.text)
+        .sort(byNumber.compare)
+        .pop() ?? ''
+    );
   }
 
   /**
@@ -367,6 +427,6 @@ function cellOf(placed, /** @type {number} */ count) {
  */
 function cellOn(picture, placed, count) {
   const { width, height } = extentOf(picture);
-  const room = placed.length < count ? Math.min(cellMax, Math.sqrt(width * height / (3 * count))) : Infinity;
+  const room = placed.length < count ? Math.min(cellMax, Math.sqrt((width * height) / (3 * count))) : Infinity;
   return Math.max(cellMin, Math.floor(Math.min(room, onPicture(placed, { picture }).cell)));
 }

@@ -27,9 +27,11 @@ export async function createSeats(place, labels, details) {
   const { seats } = await ask(`${path(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
   const byLabel = new Map(seats.map((/** @type {Seat} */ seat) => [seat.label, seat]));
   const made = labels.map((label) => byLabel.get(label));
-  await Promise.all(made.map((seat, at) => {
-    const body = details(at);
-    return Object.keys(body).length ? ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body }) : undefined;
-  }));
+  await Promise.all(
+    made.map((seat, at) => {
+      const body = details(at);
+      return Object.keys(body).length ? ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body }) : undefined;
+    }),
+  );
   return made;
 }

@@ -17,7 +17,13 @@ const sidePixelsMax = 4_096;
 export const budgets = { plan: { pixels: 6_000_000, bytes: 500_000 }, photo: { pixels: 1_000_000, bytes: 120_000 } };
 
 /** The scales and qualities that are tried in turn, until a picture is within its budget. */
-const attempts = [[1, 0.85], [1, 0.65], [0.75, 0.65], [0.55, 0.6], [0.4, 0.5]];
+const attempts = [
+  [1, 0.85],
+  [1, 0.65],
+  [0.75, 0.65],
+  [0.55, 0.6],
+  [0.4, 0.5],
+];
 
 export const svgType = 'image/svg+xml';
 
@@ -65,8 +71,11 @@ function unreadable() {
 export async function rasterised(file, budget) {
   const image = await decoded(file).catch(unreadable);
   const { naturalWidth: width, naturalHeight: height } = image;
-  const fitting = Math.min(Math.sqrt(budget.pixels / (width * height)), sidePixelsMax / Math.max(width, height),
-    file.type === svgType ? Infinity : 1);
+  const fitting = Math.min(
+    Math.sqrt(budget.pixels / (width * height)),
+    sidePixelsMax / Math.max(width, height),
+    file.type === svgType ? Infinity : 1,
+  );
   let result = file;
   for (const [scale, quality] of attempts) {
     result = await encoded(image, fitting * scale, quality).catch(unreadable);
@@ -109,20 +118,26 @@ async function withSize(file) {
   if (root.match(/\s(width|height)\s*=\s*["'][\d.]+(px|pt|pc|mm|cm|in)?["']/g)?.length === 2) {
     return file;
   }
-  const [, , width, height] = root.match(/\sviewBox\s*=\s*["']\s*([^"']+)/)?.[1].split(/[\s,]+/).map(Number) ?? [];
+  const [, , width, height] =
+    root
+      .match(/\sviewBox\s*=\s*["']\s*([^"']+)/)?.[1]
+      .split(/[\s,]+/)
+      .map(Number) ?? [];
   if (!(width > 0 && height > 0)) {
     unreadable();
   }
   const scale = sidePixelsMax / Math.max(width, height);
-  const sized = root.replace(/\s(width|height)\s*=\s*["'][^"']*["']/g, '')
+  const sized = root
+    .replace(/\s(width|height)\s*=\s*["'][^"']*["']/g, '')
     .replace(/\s/, ` width="${width * scale}" height="${height * scale}" `);
   return new Blob([text.replace(root, () => sized)], { type: svgType });
 }
 
 /** @param {HTMLImageElement} image @param {number} scale @param {number} quality @returns {Promise<Blob>} */
 async function encoded(image, scale, quality) {
-  const [width, height] = [image.naturalWidth, image.naturalHeight]
-    .map((length) => Math.max(1, Math.round(length * scale)));
+  const [width, height] = [image.naturalWidth, image.naturalHeight].map((length) =>
+    Math.max(1, Math.round(length * scale)),
+  );
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
   context.fillStyle = '#fff'; // JPEG would turn transparent pixels black
@@ -130,9 +145,10 @@ async function encoded(image, scale, quality) {
   context.imageSmoothingQuality = 'high';
   context.drawImage(image, 0, 0, width, height);
   /** @type {(type: string) => Promise<Blob>} */
-  const as = (type) => new Promise((resolve, reject) => {
-    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('not encoded'))), type, quality);
-  });
+  const as = (type) =>
+    new Promise((resolve, reject) => {
+      canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('not encoded'))), type, quality);
+    });
   const webp = await as('image/webp');
   return webp.type === 'image/webp' ? webp : as('image/jpeg'); // Safari returns a PNG file instead
 }

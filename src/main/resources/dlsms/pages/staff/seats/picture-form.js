@@ -20,22 +20,24 @@ import { budgets, dataAddress, fileMegabytesMax, prepared, rasterised, svgType, 
 const descriptionCharsMax = 300;
 
 /** @param {string} id */
-export const editAreaPicture = (id) => edit({
-  kind: 'plan',
-  name: areaName(id),
-  alt: say('staff.plan-of', { area: areaName(id) }),
-  address: `${path(desk.branch)}/areas/${encodeURIComponent(id)}/picture`,
-  picture: desk.areas.find((each) => each.id === id)?.picture,
-});
+export const editAreaPicture = (id) =>
+  edit({
+    kind: 'plan',
+    name: areaName(id),
+    alt: say('staff.plan-of', { area: areaName(id) }),
+    address: `${path(desk.branch)}/areas/${encodeURIComponent(id)}/picture`,
+    picture: desk.areas.find((each) => each.id === id)?.picture,
+  });
 
 /** @param {import('../desk.js').Seat} room */
-export const editRoomPhoto = (room) => edit({
-  kind: 'photo',
-  name: sayOfSeat('staff.seat-named', room.id),
-  alt: say('room.photo', { seat: seatName(room) }),
-  address: `/v1/seats/${room.id}/picture`,
-  picture: room.picture,
-});
+export const editRoomPhoto = (room) =>
+  edit({
+    kind: 'photo',
+    name: sayOfSeat('staff.seat-named', room.id),
+    alt: say('room.photo', { seat: seatName(room) }),
+    address: `/v1/seats/${room.id}/picture`,
+    picture: room.picture,
+  });
 
 /** @param {Subject} subject */
 function edit(subject) {
@@ -67,17 +69,22 @@ class PictureForm {
 
   view() {
     const { kind, name, alt, picture } = this.subject;
-    return form(`${say(`picture.title-${kind}`)} · ${name}`, html`
+    return form(
+      `${say(`picture.title-${kind}`)} · ${name}`,
+      html`
       <p class="small">${say(`picture.how-${kind}`)}</p>
       ${this.preview ? html`<img class="picture-preview" src=${this.preview} alt=${alt}>` : nothing}
       ${this.buttons()}
       <fieldset class="local-names"><legend>${say('picture.descriptions')}</legend>
         <p class="small">${say('picture.descriptions-how')}</p>
-        ${Object.entries(languages).map(([tag, title]) => html`
+        ${Object.entries(languages).map(
+          ([tag, title]) => html`
           <label class="field" lang=${tag}>${title}
             <input name="description_${tag}" dir="auto" maxlength=${descriptionCharsMax} autocomplete="off"
-              .value=${picture?.descriptions?.[tag] ?? ''}></label>`)}</fieldset>`,
-    { text: say('staff.save'), send: (values) => this.save(values) });
+              .value=${picture?.descriptions?.[tag] ?? ''}></label>`,
+        )}</fieldset>`,
+      { text: say('staff.save'), send: (values) => this.save(values) },
+    );
   }
 
   buttons() {
@@ -88,11 +95,22 @@ class PictureForm {
         <label class="button">${say(this.preview ? `picture.replace-${kind}` : `picture.add-${kind}`)}
           <input class="unseen" type="file" accept="image/png,image/jpeg,image/webp,${svgType}"
             ?disabled=${Boolean(this.preparing)} @change=${(/** @type {Event} */ event) => this.choose(event)}></label>
-        ${this.preview || isRemoved ? html`
+        ${
+          this.preview || isRemoved
+            ? html`
           <button type="button" class="remove" ?disabled=${Boolean(this.preparing)}
-            @click=${() => this.toggleRemoval()}>${say(isRemoved ? 'staff.undo' : 'staff.remove')}</button>` : nothing}
-        <small class="grow" role="status">${this.preparing ? say('picture.preparing')
-    : isRemoved ? say('picture.removed') : this.file ? say('picture.unsaved') : ''}</small>
+            @click=${() => this.toggleRemoval()}>${say(isRemoved ? 'staff.undo' : 'staff.remove')}</button>`
+            : nothing
+        }
+        <small class="grow" role="status">${
+          this.preparing
+            ? say('picture.preparing')
+            : isRemoved
+              ? say('picture.removed')
+              : this.file
+                ? say('picture.unsaved')
+                : ''
+        }</small>
         ${this.refusal ? html`<p class="alert" role="alert">${this.refusal}</p>` : nothing}</div>`;
   }
 
@@ -104,9 +122,14 @@ class PictureForm {
       return;
     }
     this.refusal = '';
-    this.preparing = prepared(chosen, budgets[this.subject.kind]).then(async (file) => {
-      Object.assign(this, { file, preview: await dataAddress(file) });
-    }).catch((error) => this.refuse(error)).finally(() => { this.preparing = undefined; });
+    this.preparing = prepared(chosen, budgets[this.subject.kind])
+      .then(async (file) => {
+        Object.assign(this, { file, preview: await dataAddress(file) });
+      })
+      .catch((error) => this.refuse(error))
+      .finally(() => {
+        this.preparing = undefined;
+      });
     show();
     await this.preparing;
     input.value = ''; // lets staff choose the same file again
@@ -131,7 +154,8 @@ class PictureForm {
         return;
       }
     }
-    const changed = Object.keys(languages).map((tag) => [tag, values[`description_${tag}`]])
+    const changed = Object.keys(languages)
+      .map((tag) => [tag, values[`description_${tag}`]])
       .filter(([tag, text]) => text !== (this.subject.picture?.descriptions?.[tag] ?? ''));
     try {
       if (this.file || changed.length) {

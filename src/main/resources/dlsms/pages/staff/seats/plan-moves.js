@@ -73,7 +73,10 @@ function chooseWithin(canvas, from, to, draft) {
 }
 
 const arrows = /** @type {Record<string, [number, number]>} */ ({
-  ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1],
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
 });
 
 /** @param {KeyboardEvent} event @param {Draft} draft */

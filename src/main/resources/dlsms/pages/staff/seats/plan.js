@@ -71,36 +71,62 @@ function add(kind) {
   draft.add(kind === 'WALL' ? [{ ...item, ...draft.aroundAll() }] : draft.inRows([item], 1));
 }
 
-const addSeats = () => open(() => form(say('staff.add-seats'), html`
+const addSeats = () =>
+  open(() =>
+    form(
+      say('staff.add-seats'),
+      html`
   <div class="pair">${field(say('staff.rows'), 'rows', 2, { type: 'number', least: 1, focus: true })}
     ${field(say('staff.in-a-row'), 'columns', 10, { type: 'number', least: 1 })}</div>
   ${field(say('staff.first-label'), 'label', draft.nextLabel, { max: labelCharsMax })}
-  ${featureBoxes()}`, {
-  text: say('staff.add'),
-  send: async (values) => {
-    draft.addRows(Number(values.rows), Number(values.columns), values.label, features.filter((each) => values[each]));
-    close();
-  },
-}));
+  ${featureBoxes()}`,
+      {
+        text: say('staff.add'),
+        send: async (values) => {
+          draft.addRows(
+            Number(values.rows),
+            Number(values.columns),
+            values.label,
+            features.filter((each) => values[each]),
+          );
+          close();
+        },
+      },
+    ),
+  );
 
-const number = () => open(() => form(say('staff.number'), html`
+const number = () =>
+  open(() =>
+    form(
+      say('staff.number'),
+      html`
   <p>${say('staff.number-how')}</p>
-  ${field(say('staff.first-label'), 'label', 'A1', { max: labelCharsMax, isNeeded: true, focus: true })}`, {
-  text: say('staff.number'),
-  send: async (values) => {
-    draft.number(values.label);
-    close();
-  },
-}));
+  ${field(say('staff.first-label'), 'label', 'A1', { max: labelCharsMax, isNeeded: true, focus: true })}`,
+      {
+        text: say('staff.number'),
+        send: async (values) => {
+          draft.number(values.label);
+          close();
+        },
+      },
+    ),
+  );
 
-const write = () => open(() => form(say('staff.text'), html`
-  ${field(say('staff.text'), 'text', draft.those[0]?.text, { max: labelCharsMax, focus: true })}`, {
-  text: say('staff.change'),
-  send: async (values) => {
-    draft.changeThose(() => ({ text: values.text }));
-    close();
-  },
-}));
+const write = () =>
+  open(() =>
+    form(
+      say('staff.text'),
+      html`
+  ${field(say('staff.text'), 'text', draft.those[0]?.text, { max: labelCharsMax, focus: true })}`,
+      {
+        text: say('staff.change'),
+        send: async (values) => {
+          draft.changeThose(() => ({ text: values.text }));
+          close();
+        },
+      },
+    ),
+  );
 
 /** Returns a seat's centre in API units. @param {Item} item @param {Draft} plan */
 function positionOf(item, plan) {
@@ -112,37 +138,51 @@ function positionOf(item, plan) {
 function shapeOf(item, plan) {
   const box = stretched(item, extentOf(), plan.extent);
   const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
-  return { kind: item.kind, x, y, width: Math.min(width, whole - x), height: Math.min(height, whole - y),
-    text: item.text };
+  return {
+    kind: item.kind,
+    x,
+    y,
+    width: Math.min(width, whole - x),
+    height: Math.min(height, whole - y),
+    text: item.text,
+  };
 }
 
 /** Saves the plan. Only changes are sent. */
-const save = () => attempt(async () => {
-  const plan = draft;
-  const place = { branch: desk.branch, area }; // staff may open another plan before the requests are answered
-  const { items } = plan;
-  const before = new Map(plan.saved.map((each) => [each.key, each]));
-  const seats = items.filter((each) => each.kind === 'SEAT');
-  await Promise.all(seats.map((each) => {
-    const old = before.get(each.key);
-    const isAsBefore = old?.x === each.x && old.y === each.y && old.text === each.text;
-    return each.id && !isAsBefore ? change(each, { label: each.text, position: positionOf(each, plan) }) : undefined;
-  }));
-  const added = seats.filter((each) => !each.id);
-  const labels = added.map((each) => each.text);
-  const made = added.length ? await createSeats(place, labels, (at) => ({
-    ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
-    people: added[at].people, position: positionOf(added[at], plan),
-  })) : [];
-  await saveShapes(items, plan, place);
-  plan.isSaved(items, new Map(added.map((each, at) => [each.key, made[at].id ?? 0])));
-  await refreshAreas();
-}, say('staff.said-plan'));
+const save = () =>
+  attempt(async () => {
+    const plan = draft;
+    const place = { branch: desk.branch, area }; // staff may open another plan before the requests are answered
+    const { items } = plan;
+    const before = new Map(plan.saved.map((each) => [each.key, each]));
+    const seats = items.filter((each) => each.kind === 'SEAT');
+    await Promise.all(
+      seats.map((each) => {
+        const old = before.get(each.key);
+        const isAsBefore = old?.x === each.x && old.y === each.y && old.text === each.text;
+        return each.id && !isAsBefore
+          ? change(each, { label: each.text, position: positionOf(each, plan) })
+          : undefined;
+      }),
+    );
+    const added = seats.filter((each) => !each.id);
+    const labels = added.map((each) => each.text);
+    const made = added.length
+      ? await createSeats(place, labels, (at) => ({
+          ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
+          people: added[at].people,
+          position: positionOf(added[at], plan),
+        }))
+      : [];
+    await saveShapes(items, plan, place);
+    plan.isSaved(items, new Map(added.map((each, at) => [each.key, made[at].id ?? 0])));
+    await refreshAreas();
+  }, say('staff.said-plan'));
 
 /** @param {Item[]} items @param {Draft} plan @param {{branch: string, area: string}} place */
 async function saveShapes(items, plan, place) {
-  const shapes = (/** @type {Item[]} */ from) => from.filter((each) => each.kind !== 'SEAT')
-    .map((each) => shapeOf(each, plan));
+  const shapes = (/** @type {Item[]} */ from) =>
+    from.filter((each) => each.kind !== 'SEAT').map((each) => shapeOf(each, plan));
   if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(plan.saved))) {
     const body = { plan: { shapes: shapes(items) } };
     await ask(`${path(place.branch)}/areas/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
@@ -167,9 +207,12 @@ export function planEditor() {
       ${tool('staff.undo', () => draft.undo(), !draft.before.length)}
       ${tool('staff.redo', () => draft.redo(), !draft.after.length)}
       <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
-    ${draft.addedCount ? html`
-      <p class="lead">${draft.picture ? say('picture.unplaced')
-    : count('staff.unplaced', draft.addedCount)}</p>` : nothing}
+    ${
+      draft.addedCount
+        ? html`
+      <p class="lead">${draft.picture ? say('picture.unplaced') : count('staff.unplaced', draft.addedCount)}</p>`
+        : nothing
+    }
     <div class="tools" role="group" aria-label=${say('staff.tools')}>
       <button @click=${addSeats}>${say('staff.add-seats')}</button>
       ${tool('staff.add-room', () => add('WALL'))}${tool('staff.add-table', () => add('TABLE'))}
@@ -180,8 +223,12 @@ export function planEditor() {
       <button @click=${number}>${say('staff.number')}</button>
       <button ?disabled=${!one} @click=${write}>${say('staff.edit-text')}</button>
       ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}
-      ${draft.picture ? html`<i></i>${tool('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
-        ${tool('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}` : nothing}</div>
+      ${
+        draft.picture
+          ? html`<i></i>${tool('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
+        ${tool('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}`
+          : nothing
+      }</div>
     <div class="canvas">${drawing(new Set(overlapping))}</div>
     <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
     <p class="small">${say('staff.plan-keys')}</p>`;
@@ -199,7 +246,8 @@ const overlapWarning = (those) => html`
 /** @param {Set<Item>} overlapping */
 function drawing(overlapping) {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
-  const { width, height } = draft.picture ? draft.extent
+  const { width, height } = draft.picture
+    ? draft.extent
     : { width: whole, height: Math.min(whole, Math.max(bottom, whole * 0.45)) };
   const placed = draft.items.filter((each) => each.kind === 'SEAT');
   const names = shortNames(placed.map((each) => each.text || String(each.id ?? '')));
@@ -215,8 +263,11 @@ function drawing(overlapping) {
         @keydown=${(/** @type {KeyboardEvent} */ event) => key(event, draft)}>
       <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
-      ${draft.picture ? backdrop(draft.picture)
-    : svg`<rect class="ground" width=${width} height=${height} fill="url(#dots)"></rect>`}
+      ${
+        draft.picture
+          ? backdrop(draft.picture)
+          : svg`<rect class="ground" width=${width} height=${height} fill="url(#dots)"></rect>`
+      }
       ${items.map((each) => itemPicture(each, captions.get(each) ?? each.text, labelSize, overlapping.has(each)))}
     </svg>`;
 }
@@ -227,9 +278,16 @@ function itemPicture(item, caption, labelSize, overlaps) {
   const gap = draft.cell * 0.07;
   const isChosen = draft.chosen.has(id);
   const context = contextOf(Boolean(item.features?.includes('group_room')));
-  const name = kind === 'SEAT' ? say('staff.seat-named', { seat: text || String(item.id ?? ''), context })
-    : `${say({ WALL: /** @type {const} */ ('staff.room'), TABLE: /** @type {const} */ ('staff.table'),
-      LABEL: /** @type {const} */ ('staff.text') }[kind])} ${text}`;
+  const name =
+    kind === 'SEAT'
+      ? say('staff.seat-named', { seat: text || String(item.id ?? ''), context })
+      : `${say(
+          {
+            WALL: /** @type {const} */ ('staff.room'),
+            TABLE: /** @type {const} */ ('staff.table'),
+            LABEL: /** @type {const} */ ('staff.text'),
+          }[kind],
+        )} ${text}`;
   // A room's name goes at the top, because seats occupy the middle.
   const [left, top] = kind === 'WALL' ? [draft.cell * 0.2, draft.cell * 0.3] : [width / 2, height / 2];
   const [column, row] = [item.x, item.y].map((each) => Math.round(each / draft.cell) + 1);
@@ -240,8 +298,12 @@ function itemPicture(item, caption, labelSize, overlaps) {
       <rect x=${gap} y=${gap} width=${width - 2 * gap} height=${height - 2 * gap} rx=${draft.cell / 6}></rect>
       <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>${caption}</text>
       ${text && text !== caption ? svg`<title>${text}</title>` : nothing}
-      ${isChosen && kind !== 'SEAT' ? svg`
+      ${
+        isChosen && kind !== 'SEAT'
+          ? svg`
         <rect class="handle" x=${width - draft.cell / 2} y=${height - draft.cell / 2} width=${draft.cell / 2}
-          height=${draft.cell / 2}></rect>` : nothing}
+          height=${draft.cell / 2}></rect>`
+          : nothing
+      }
     </g>`;
 }

@@ -6,8 +6,20 @@ import { clock, date, libraryNow, moment, shortDay, time, timeOfDay } from '../.
 import { count, languages, say } from '../../words.js';
 import { affectedCount, effects } from '../change-preview.js';
 import {
-  areaName, attempt, close, desk, look, open, path, refreshAreas, refreshBranches, sayOfSeat, seatCount, seatName,
-  seats, show,
+  areaName,
+  attempt,
+  close,
+  desk,
+  look,
+  open,
+  path,
+  refreshAreas,
+  refreshBranches,
+  sayOfSeat,
+  seatCount,
+  seatName,
+  seats,
+  show,
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
@@ -19,7 +31,13 @@ import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone
 /** @typedef {import('../desk.js').Schemas['SeatClosing']} Closure */
 
 export const features = /** @type {const} */ ([
-  'power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room',
+  'power',
+  'monitor',
+  'window',
+  'quiet',
+  'accessible',
+  'standing',
+  'group_room',
 ]);
 const seatsAtOnceMax = 500;
 const namesMax = 5;
@@ -43,8 +61,8 @@ const fieldOfAreas = (/** @type {string} */ area) => html`
  * Returns the id of the area with the given name, or the name itself if there is no such area.
  * @param {string} name
  */
-const areaId = (name) => (desk.areas.find((each) => each.name === name)
-  ?? desk.areas.find((each) => usualName(each) === name))?.id ?? name;
+const areaId = (name) =>
+  (desk.areas.find((each) => each.name === name) ?? desk.areas.find((each) => usualName(each) === name))?.id ?? name;
 
 /**
  * Returns the default name of a branch or area, which is used for languages without a translation.
@@ -56,22 +74,33 @@ const usualName = (place) => place?.usual_name ?? place?.name;
 const localNames = (place) => html`
   <fieldset class="local-names"><legend>${say('local-names.title')}</legend>
     <p class="small">${say('local-names.how')}</p>
-    ${Object.entries(languages).map(([code, title]) => html`
+    ${Object.entries(languages).map(
+      ([code, title]) => html`
       <label class="field" lang=${code}>${title}
         <input name="name_${code}" dir="auto" maxlength="100" autocomplete="off"
-          .value=${place?.names?.[code] ?? ''}></label>`)}</fieldset>`;
+          .value=${place?.names?.[code] ?? ''}></label>`,
+    )}</fieldset>`;
 
 /** @param {string} area the area's name @param {string} label */
 const newSeatFields = (area, label, areRooms = false) => html`
   ${fieldOfAreas(area)}
   ${area ? html`<p class="small">${say('staff.new-area-how')}</p>` : nothing}
   <div class="pair">
-    ${field(say(areRooms ? 'staff.how-many-rooms' : 'staff.how-many'), 'count', areRooms ? 1 : 10,
-      { type: 'number', least: 1, most: seatsAtOnceMax, isNeeded: true })}
-    ${field(say(areRooms ? 'staff.first-room' : 'staff.first-label'), 'label', label,
-      { max: labelCharsMax, isNeeded: true })}</div>
+    ${field(say(areRooms ? 'staff.how-many-rooms' : 'staff.how-many'), 'count', areRooms ? 1 : 10, {
+      type: 'number',
+      least: 1,
+      most: seatsAtOnceMax,
+      isNeeded: true,
+    })}
+    ${field(say(areRooms ? 'staff.first-room' : 'staff.first-label'), 'label', label, {
+      max: labelCharsMax,
+      isNeeded: true,
+    })}</div>
   <p class="small">${say('staff.labels-how')}</p>
-  ${featureBoxes([], features.filter((each) => each !== 'group_room'))}`;
+  ${featureBoxes(
+    [],
+    features.filter((each) => each !== 'group_room'),
+  )}`;
 
 /** @param {{branch: string, area: string}} place @param {Record<string, string>} values */
 async function create(place, values) {
@@ -83,49 +112,65 @@ async function create(place, values) {
   desk.said = count(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
 }
 
-export const addBranch = () => attempt(async () => {
-  const { page } = desk;
-  const zone = await proposedZone();
-  if (desk.page !== page) { // the user has moved on
-    return;
-  }
-  open(() => form(say('staff.add-branch'), html`
+export const addBranch = () =>
+  attempt(async () => {
+    const { page } = desk;
+    const zone = await proposedZone();
+    if (desk.page !== page) {
+      // the user has moved on
+      return;
+    }
+    open(() =>
+      form(
+        say('staff.add-branch'),
+        html`
     ${field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true })}
     ${zoneField(zone)}
     <p>${say('staff.first-area')}</p>
-    ${newSeatFields('', 'A1')}`, {
-    text: say('staff.add'),
-    send: async (values) => {
-      await refreshBranches();
-      const names = desk.branches.flatMap((each) => [each.id, usualName(each)]);
-      if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
-        desk.problem = say('staff.branch-exists');
-        return;
-      }
-      await create({ branch: values.branch, area: values.area }, values);
-      await setUpNewBranches(values.time_zone);
-    },
-  }));
-});
+    ${newSeatFields('', 'A1')}`,
+        {
+          text: say('staff.add'),
+          send: async (values) => {
+            await refreshBranches();
+            const names = desk.branches.flatMap((each) => [each.id, usualName(each)]);
+            if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
+              desk.problem = say('staff.branch-exists');
+              return;
+            }
+            await create({ branch: values.branch, area: values.area }, values);
+            await setUpNewBranches(values.time_zone);
+          },
+        },
+      ),
+    );
+  });
 
 /**
  * Opens the form for new seats or group rooms. It proposes to continue after the last one of that kind.
  * @param {boolean} areRooms
  */
 export function addSeats(areRooms) {
-  const last = seats().filter((seat) => isRoom(seat) === areRooms).pop();
+  const last = seats()
+    .filter((seat) => isRoom(seat) === areRooms)
+    .pop();
   const area = last ? areaName(last.area) : areRooms ? say('staff.rooms-area') : '';
   const label = last?.label ? labelAfter(last.label, 1) : areRooms ? 'G1' : 'A1';
-  open(() => form(say(areRooms ? 'staff.add-rooms' : 'staff.add-seats'), html`
+  open(() =>
+    form(
+      say(areRooms ? 'staff.add-rooms' : 'staff.add-seats'),
+      html`
     ${areRooms ? field(say('staff.room-size'), 'people', 6, { type: 'number', least: 2, isNeeded: true }) : nothing}
-    ${newSeatFields(area, label, areRooms)}`, {
-    text: say('staff.add'),
-    send: async (values) => {
-      await create({ branch: desk.branch, area: areaId(values.area) }, values);
-      await refreshAreas();
-      close();
-    },
-  }));
+    ${newSeatFields(area, label, areRooms)}`,
+      {
+        text: say('staff.add'),
+        send: async (values) => {
+          await create({ branch: desk.branch, area: areaId(values.area) }, values);
+          await refreshAreas();
+          close();
+        },
+      },
+    ),
+  );
 }
 
 /** @param {Seat[]} those @param {() => void} done */
@@ -136,43 +181,57 @@ export function editSeats(those, done) {
   const area = areaName(those[0].area);
   let previewedArea = area;
   const preview = previewed(those, () => ({ area: areaId(previewedArea) }));
-  open(() => form(titleOf(those), html`
+  open(() =>
+    form(
+      titleOf(those),
+      html`
     ${one ? field(say('staff.label'), 'label', one.label, { max: labelCharsMax, focus: true }) : nothing}
     ${featureBoxes(had)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
     ${one ? field(say('staff.note'), 'note', one.note) : nothing}
     ${fieldOfAreas(area)}
     ${reason()}
-    ${preview.affected() ? preview.view() : nothing}`, {
-    text: say('staff.save'),
-    send: async (values) => {
-      // Another area may have other opening hours. If that affects reservations, staff must save again.
-      if (values.area !== previewedArea) {
-        previewedArea = values.area;
-        await preview.refresh();
-        if (preview.affected()) {
-          return;
-        }
-      }
-      /**
-       * Holds only the changed fields, because the other fields may differ between the selected seats.
-       * @type {Record<string, unknown>}
-       */
-      const body = Object.fromEntries(features.filter((each) => Boolean(values[each]) !== had.includes(each))
-        .map((each) => [each, Boolean(values[each])]));
-      Object.assign(body, one && { label: values.label },
-        one && values.note !== (one.note ?? '') && { note: values.note },
-        values.people !== people && { people: Number(values.people) },
-        values.area !== area && { area: areaId(values.area) }, { reason: values.reason }, preview.fate());
-      for (const seat of those) {
-        await change(seat, body);
-      }
-      desk.said = say('staff.said-seats-changed');
-      await refreshAreas();
-      done();
-      close();
-    },
-  }));
+    ${preview.affected() ? preview.view() : nothing}`,
+      {
+        text: say('staff.save'),
+        send: async (values) => {
+          // Another area may have other opening hours. If that affects reservations, staff must save again.
+          if (values.area !== previewedArea) {
+            previewedArea = values.area;
+            await preview.refresh();
+            if (preview.affected()) {
+              return;
+            }
+          }
+          /**
+           * Holds only the changed fields, because the other fields may differ between the selected seats.
+           * @type {Record<string, unknown>}
+           */
+          const body = Object.fromEntries(
+            features
+              .filter((each) => Boolean(values[each]) !== had.includes(each))
+              .map((each) => [each, Boolean(values[each])]),
+          );
+          Object.assign(
+            body,
+            one && { label: values.label },
+            one && values.note !== (one.note ?? '') && { note: values.note },
+            values.people !== people && { people: Number(values.people) },
+            values.area !== area && { area: areaId(values.area) },
+            { reason: values.reason },
+            preview.fate(),
+          );
+          for (const seat of those) {
+            await change(seat, body);
+          }
+          desk.said = say('staff.said-seats-changed');
+          await refreshAreas();
+          done();
+          close();
+        },
+      },
+    ),
+  );
 }
 
 /** @param {Seat[]} those */
@@ -201,11 +260,17 @@ function previewed(those, body) {
   };
   const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
-      @change=${() => { moves = value; return look(refresh); }}> ${text}</label>`;
-  const view = () => (affected() ? html`
+      @change=${() => {
+        moves = value;
+        return look(refresh);
+      }}> ${text}</label>`;
+  const view = () =>
+    affected()
+      ? html`
     <fieldset><legend>${count('staff.hits', affected())}</legend>
       ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
-    </fieldset>` : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`);
+    </fieldset>`
+      : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`;
   return { affected, fate, refresh, view };
 }
 
@@ -214,55 +279,88 @@ function previewed(those, body) {
  * @param {Seat[]} those
  * @param {() => void} done
  */
-export const closeSeats = (those, done) => attempt(async () => {
-  const now = libraryNow();
-  const later = new Date(now.getTime() + 24 * hour);
-  const times = {
-    day: date(now), from: timeOfDay(now), lastDay: date(later), until: timeOfDay(later), isForGood: false };
-  const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
-    times[name] = /** @type {HTMLInputElement} */ (event.target).value;
-    show();
-    return update();
-  };
-  const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
+export const closeSeats = (those, done) =>
+  attempt(async () => {
+    const now = libraryNow();
+    const later = new Date(now.getTime() + 24 * hour);
+    const times = {
+      day: date(now),
+      from: timeOfDay(now),
+      lastDay: date(later),
+      until: timeOfDay(later),
+      isForGood: false,
+    };
+    const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
+      times[name] = /** @type {HTMLInputElement} */ (event.target).value;
+      show();
+      return update();
+    };
+    const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
     <label class="field">${label} <input name=${name} required value=${times[name]} @change=${set(name)}
       type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
-  const what = (why = '') => (times.isForGood ? { closed: true } : { closing: {
-    start_time: moment(times.day, times.from).toISOString(),
-    end_time: moment(times.lastDay, times.until).toISOString(),
-    reason: why,
-  } });
-  const preview = previewed(those, what);
-  // A period is incomplete or reversed while it is being typed.
-  const update = () => (times.isForGood || (Object.values(times).every((each) => each !== '')
-    && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}` && times.day > '2000')
-    ? look(preview.refresh) : undefined);
-  const replaced = () => (times.isForGood || times.day < '2000' || !times.from ? [] : closuresOf(those)
-    .filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from)));
-  await preview.refresh();
-  open(() => form(`${say('staff.close-seats')} · ${titleOf(those)}`, html`
-    ${times.isForGood ? nothing : html`
+    const what = (why = '') =>
+      times.isForGood
+        ? { closed: true }
+        : {
+            closing: {
+              start_time: moment(times.day, times.from).toISOString(),
+              end_time: moment(times.lastDay, times.until).toISOString(),
+              reason: why,
+            },
+          };
+    const preview = previewed(those, what);
+    // A period is incomplete or reversed while it is being typed.
+    const update = () =>
+      times.isForGood
+      || (Object.values(times).every((each) => each !== '')
+        && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}`
+        && times.day > '2000')
+        ? look(preview.refresh)
+        : undefined;
+    const replaced = () =>
+      times.isForGood || times.day < '2000' || !times.from
+        ? []
+        : closuresOf(those).filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from));
+    await preview.refresh();
+    open(() =>
+      form(
+        `${say('staff.close-seats')} · ${titleOf(those)}`,
+        html`
+    ${
+      times.isForGood
+        ? nothing
+        : html`
       <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
-      <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`}
+      <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`
+    }
     <label class="box"><input type="checkbox" .checked=${times.isForGood}
-      @change=${() => { times.isForGood = !times.isForGood; show(); return update(); }}>
+      @change=${() => {
+        times.isForGood = !times.isForGood;
+        show();
+        return update();
+      }}>
       ${say('staff.until-opened')}</label>
     ${reason()}
     ${preview.view()}
     ${closureList(those)}
-    ${replaced().map(({ closure, closed }) => html`<p class="warning replaces" role="status">
-      ${say('staff.closure-replaces', { closure: `${namesOf(closed)} · ${periodOf(closure)}` })}</p>`)}`, {
-    text: say(replaced().length ? 'staff.replace-closure' : 'staff.close-seats'),
-    said: say('staff.said-closed'),
-    send: async (values) => {
-      for (const seat of those) {
-        await change(seat, { ...what(values.reason), reason: values.reason, ...preview.fate() });
-      }
-      done();
-      close();
-    },
-  }));
-});
+    ${replaced().map(
+      ({ closure, closed }) => html`<p class="warning replaces" role="status">
+      ${say('staff.closure-replaces', { closure: `${namesOf(closed)} · ${periodOf(closure)}` })}</p>`,
+    )}`,
+        {
+          text: say(replaced().length ? 'staff.replace-closure' : 'staff.close-seats'),
+          said: say('staff.said-closed'),
+          send: async (values) => {
+            for (const seat of those) {
+              await change(seat, { ...what(values.reason), reason: values.reason, ...preview.fate() });
+            }
+            done();
+            close();
+          },
+        },
+      ),
+    );
+  });
 
 /**
  * Returns the seats' current and planned closures by start. A closure that several seats share is listed once.
@@ -274,15 +372,15 @@ function closuresOf(those) {
   for (const seat of those) {
     for (const closure of (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow())) {
       const key = [closure.start_time, closure.end_time, closure.reason].join();
-      found.set(key, { closure, closed: [...found.get(key)?.closed ?? [], seat] });
+      found.set(key, { closure, closed: [...(found.get(key)?.closed ?? []), seat] });
     }
   }
   return [...found.values()].sort((one, other) => +time(one.closure.start_time) - +time(other.closure.start_time));
 }
 
 /** @param {Closure} closure */
-const periodOf = (closure) => [closure.start_time, closure.end_time]
-  .map((text) => `${shortDay(time(text))}, ${clock(time(text))}`).join(' – ');
+const periodOf = (closure) =>
+  [closure.start_time, closure.end_time].map((text) => `${shortDay(time(text))}, ${clock(time(text))}`).join(' – ');
 
 /** @param {Seat[]} those */
 export const namesOf = (those) =>
@@ -294,23 +392,28 @@ export const namesOf = (those) =>
  */
 function closureList(those) {
   const closures = closuresOf(those);
-  const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closed) => attempt(async () => {
-    for (const seat of closed) {
-      await change(seat, { remove_closing_time: closure.start_time });
-    }
-    close();
-  }, say('staff.said-closure-removed'));
-  return closures.length ? html`
-    <fieldset class="closures"><legend>${say('staff.closures')}</legend>${closures.map(({ closure, closed }) => html`
+  const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closed) =>
+    attempt(async () => {
+      for (const seat of closed) {
+        await change(seat, { remove_closing_time: closure.start_time });
+      }
+      close();
+    }, say('staff.said-closure-removed'));
+  return closures.length
+    ? html`
+    <fieldset class="closures"><legend>${say('staff.closures')}</legend>${closures.map(
+      ({ closure, closed }) => html`
       <div class="row"><span class="grow">${those.length > 1 ? html`<b>${namesOf(closed)}</b><br>` : nothing}
         ${periodOf(closure)} <small>${closure.reason}</small></span>
         <button type="button" aria-label="${say('staff.remove')}: ${namesOf(closed)}, ${periodOf(closure)}"
-          @click=${() => remove(closure, closed)}>${say('staff.remove')}</button></div>`)}</fieldset>` : nothing;
+          @click=${() => remove(closure, closed)}>${say('staff.remove')}</button></div>`,
+    )}</fieldset>`
+    : nothing;
 }
 
 /** @param {Seat} seat */
-const currentClosures = (seat) => (seat.closings ?? [])
-  .filter((each) => time(each.start_time) <= libraryNow() && time(each.end_time) > libraryNow());
+const currentClosures = (seat) =>
+  (seat.closings ?? []).filter((each) => time(each.start_time) <= libraryNow() && time(each.end_time) > libraryNow());
 
 /** @param {Seat} seat */
 export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).length > 0;
@@ -320,36 +423,45 @@ export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).lengt
  * @param {Seat[]} those
  * @param {() => void} done
  */
-export const openSeats = (those, done) => attempt(async () => {
-  for (const seat of those.filter(canReopen)) {
-    for (const { start_time: start } of currentClosures(seat)) {
-      // Below level 3 a seat has only one closure, and it can't be removed by its start.
-      await change(seat, { remove_closing_time: start }).catch((error) =>
-        (error.reason === 'UPGRADE_UNDER_WAY' ? change(seat, { closing: {} }) : Promise.reject(error)));
+export const openSeats = (those, done) =>
+  attempt(async () => {
+    for (const seat of those.filter(canReopen)) {
+      for (const { start_time: start } of currentClosures(seat)) {
+        // Below level 3 a seat has only one closure, and it can't be removed by its start.
+        await change(seat, { remove_closing_time: start }).catch((error) =>
+          error.reason === 'UPGRADE_UNDER_WAY' ? change(seat, { closing: {} }) : Promise.reject(error),
+        );
+      }
+      await change(seat, { closed: false });
     }
-    await change(seat, { closed: false });
-  }
-  done();
-}, say('staff.said-opened'));
+    done();
+  }, say('staff.said-opened'));
 
 /** @param {Seat[]} those @param {() => void} done */
-export const retireSeats = (those, done) => attempt(async () => {
-  const preview = previewed(those, () => ({ retired: true }));
-  await preview.refresh();
-  open(() => form(`${say('staff.retire')} · ${titleOf(those)}`, html`
-    <p>${say('staff.retire-what')}</p>${reason()}${preview.view()}`, {
-    text: say('staff.retire'),
-    said: say('staff.said-retired'),
-    send: async (values) => {
-      for (const seat of those) {
-        await change(seat, { retired: true, reason: values.reason, ...preview.fate() });
-      }
-      await refreshAreas();
-      done();
-      close();
-    },
-  }));
-});
+export const retireSeats = (those, done) =>
+  attempt(async () => {
+    const preview = previewed(those, () => ({ retired: true }));
+    await preview.refresh();
+    open(() =>
+      form(
+        `${say('staff.retire')} · ${titleOf(those)}`,
+        html`
+    <p>${say('staff.retire-what')}</p>${reason()}${preview.view()}`,
+        {
+          text: say('staff.retire'),
+          said: say('staff.said-retired'),
+          send: async (values) => {
+            for (const seat of those) {
+              await change(seat, { retired: true, reason: values.reason, ...preview.fate() });
+            }
+            await refreshAreas();
+            done();
+            close();
+          },
+        },
+      ),
+    );
+  });
 
 /**
  * Returns a request with only the changed translations, because the cluster refuses some during an upgrade.
@@ -357,7 +469,8 @@ export const retireSeats = (those, done) => attempt(async () => {
  * @param {{names?: Record<string, string>}} [place]
  */
 function withNewNames(values, place) {
-  const names = Object.keys(languages).map((tag) => [tag, values[`name_${tag}`]])
+  const names = Object.keys(languages)
+    .map((tag) => [tag, values[`name_${tag}`]])
     .filter(([tag, name]) => name !== (place?.names?.[tag] ?? ''));
   return {
     ...Object.fromEntries(Object.entries(values).filter(([name]) => !name.startsWith('name_'))),
@@ -368,32 +481,44 @@ function withNewNames(values, place) {
 /** @param {string} id */
 export function editArea(id) {
   const area = desk.areas.find((each) => each.id === id);
-  open(() => form(say('staff.edit-area'), html`
+  open(() =>
+    form(
+      say('staff.edit-area'),
+      html`
     ${field(say('staff.area-name'), 'name', usualName(area), { isNeeded: true, max: 100, focus: true })}
     ${localNames(area)}
     ${field(say('staff.floor'), 'floor', area?.floor, { max: 50 })}
-    ${field(say('staff.contact'), 'contact', area?.contact)}`, {
-    text: say('staff.save'),
-    send: async (values) => {
-      const body = withNewNames(values, area);
-      await ask(`${path(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
-      await refreshAreas();
-      close();
-    },
-  }));
+    ${field(say('staff.contact'), 'contact', area?.contact)}`,
+      {
+        text: say('staff.save'),
+        send: async (values) => {
+          const body = withNewNames(values, area);
+          await ask(`${path(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
+          await refreshAreas();
+          close();
+        },
+      },
+    ),
+  );
 }
 
 export function editBranch() {
   const branch = desk.branches.find((each) => each.id === desk.branch);
-  open(() => form(say('staff.edit-branch'), html`
+  open(() =>
+    form(
+      say('staff.edit-branch'),
+      html`
     ${field(say('staff.branch-name'), 'name', usualName(branch), { isNeeded: true, max: 100, focus: true })}
     ${localNames(branch)}
-    ${field(say('staff.contact'), 'contact', branch?.contact)}`, {
-    text: say('staff.save'),
-    send: async (values) => {
-      await ask(path(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
-      await refreshBranches();
-      close();
-    },
-  }));
+    ${field(say('staff.contact'), 'contact', branch?.contact)}`,
+      {
+        text: say('staff.save'),
+        send: async (values) => {
+          await ask(path(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
+          await refreshBranches();
+          close();
+        },
+      },
+    ),
+  );
 }

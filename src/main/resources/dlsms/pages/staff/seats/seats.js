@@ -6,7 +6,16 @@ import { isClosed, isRoom, lentAt } from '../../standing.js';
 import { fullDate, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import {
-  addBranch, addSeats, canReopen, closeSeats, editArea, editBranch, editSeats, namesOf, openSeats, retireSeats,
+  addBranch,
+  addSeats,
+  canReopen,
+  closeSeats,
+  editArea,
+  editBranch,
+  editSeats,
+  namesOf,
+  openSeats,
+  retireSeats,
 } from './seat-forms.js';
 import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show, worksEverywhere } from '../desk.js';
 import { editRoomPhoto } from './picture-form.js';
@@ -26,7 +35,13 @@ const chosen = new Set();
 
 /** @type {Record<string, string>} */
 const marks = {
-  power: '⚡', monitor: '▭', window: '☼', quiet: '♪̸', accessible: '♿︎', standing: '↥', group_room: '⌂',
+  power: '⚡',
+  monitor: '▭',
+  window: '☼',
+  quiet: '♪̸',
+  accessible: '♿︎',
+  standing: '↥',
+  group_room: '⌂',
 };
 
 const drawnArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
@@ -36,7 +51,8 @@ export const seatsPage = {
   enter() {
     watchTold();
     chosen.clear();
-    if (!desk.branch && location.hash === '#seats/new') { // the link in the setup checklist
+    if (!desk.branch && location.hash === '#seats/new') {
+      // the link in the setup checklist
       history.replaceState(null, '', '#seats');
       addBranch();
     }
@@ -49,20 +65,35 @@ export const seatsPage = {
     }
     return html`
       <div class="title"><h1>${say('staff.seats')}</h1>
-        ${desk.branch ? html`
+        ${
+          desk.branch
+            ? html`
           <button @click=${() => addSeats(true)}>${say('staff.add-rooms')}</button>
-          <button class="main" @click=${() => addSeats(false)}>${say('staff.add-seats')}</button>` : nothing}</div>
+          <button class="main" @click=${() => addSeats(false)}>${say('staff.add-seats')}</button>`
+            : nothing
+        }</div>
       <div class="tools">
-        ${worksEverywhere() ? html`
-          <button class=${desk.branch ? '' : 'main'} @click=${addBranch}>${say('staff.add-branch')}</button>` : nothing}
+        ${
+          worksEverywhere()
+            ? html`
+          <button class=${desk.branch ? '' : 'main'} @click=${addBranch}>${say('staff.add-branch')}</button>`
+            : nothing
+        }
         ${desk.branch ? html`<button @click=${editBranch}>${say('staff.edit-branch')}</button>` : nothing}
         <button @click=${() => importTable('seats', show)}>${say('staff.import')}</button>
-        ${desk.branch ? html`
+        ${
+          desk.branch
+            ? html`
           <a class="button" href="/v1/seats:export?format=XLSX" download>${say('staff.export')}</a>
           <a class="button" href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}">
-            ${say('staff.desk-codes')}</a>` : nothing}</div>
-      ${desk.branch ? html`<p class="lead">${say('staff.seats-how')}</p>`
-        : html`<p class="lead">${say('staff.branch-how')}</p>`}
+            ${say('staff.desk-codes')}</a>`
+            : nothing
+        }</div>
+      ${
+        desk.branch
+          ? html`<p class="lead">${say('staff.seats-how')}</p>`
+          : html`<p class="lead">${say('staff.branch-how')}</p>`
+      }
       ${whoWasTold()}
       ${withSeats(() => html`${desk.areas.map(section)}`)}
       ${chosen.size ? actions() : nothing}`;
@@ -93,25 +124,32 @@ function section({ id: area = '', floor = '', seat_count: size = 0 }) {
         }}>${say(isAll ? 'staff.choose-none' : 'staff.choose-all')}</button>
         <button class="quiet" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
         <a class="button" href="#seats/${encodeURIComponent(area)}">${say('staff.plan')}</a></div>
-      <ul class="chips">${all.map((seat) => html`<li><button class="seat-chip ${looks(seat)}"
+      <ul class="chips">${all.map(
+        (seat) => html`<li><button class="seat-chip ${looks(seat)}"
         aria-pressed=${chosen.has(seat.id ?? 0)} aria-label=${described(seat)} title=${described(seat)}
         @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map((each) => marks[each] ?? '')}</small>
-        </button></li>`)}</ul>
+        </button></li>`,
+      )}</ul>
     </section>`;
 }
 
 /** @param {Seat} seat */
-const described = (seat) => [
-  sayOfSeat('staff.seat-named', seat.id),
-  ...(seat.features ?? []).map((each) => say(/** @type {import('../../words.js').Text} */ (`staff.has-${each}`))),
-  ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
-  ...(isClosed(seat) ? [say('staff.closed')] : []),
-  ...(seat.closing?.reason ? [seat.closing.reason] : []),
-  ...seat.lent_periods.filter((each) => time(each.end_time) > libraryNow())
-    .map(({ start_time: start, end_time: end }) =>
-      say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until',
-        { first: fullDate(time(start)), day: lastDay(time(end)) })),
-].join(', ');
+const described = (seat) =>
+  [
+    sayOfSeat('staff.seat-named', seat.id),
+    ...(seat.features ?? []).map((each) => say(/** @type {import('../../words.js').Text} */ (`staff.has-${each}`))),
+    ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
+    ...(isClosed(seat) ? [say('staff.closed')] : []),
+    ...(seat.closing?.reason ? [seat.closing.reason] : []),
+    ...seat.lent_periods
+      .filter((each) => time(each.end_time) > libraryNow())
+      .map(({ start_time: start, end_time: end }) =>
+        say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until', {
+          first: fullDate(time(start)),
+          day: lastDay(time(end)),
+        }),
+      ),
+  ].join(', ');
 
 /** @param {Seat} seat */
 const looks = (seat) => (isClosed(seat) ? 'shut' : lentAt(seat, libraryNow()) ? 'lent' : '');
@@ -128,12 +166,15 @@ function actions() {
       <b class="grow">${seatCount(those)}: ${namesOf(those)}</b>
       ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
       <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>
-      ${those.length === 1 && (isRoom(those[0]) || those[0].picture) ? html`
-        <button @click=${() => editRoomPhoto(those[0])}>${say('picture.title-photo')}</button>` : nothing}
+      ${
+        those.length === 1 && (isRoom(those[0]) || those[0].picture)
+          ? html`
+        <button @click=${() => editRoomPhoto(those[0])}>${say('picture.title-photo')}</button>`
+          : nothing
+      }
       <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
       ${isAnyShut ? html`<button @click=${() => openSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing}
       <button class="danger" @click=${() => retireSeats(those, done)}>${say('staff.retire')}</button>
       <button class="quiet" aria-label=${say('staff.choose-none')} @click=${done}>✕</button>
     </section>`;
 }
-

@@ -9,7 +9,8 @@ import { desk } from '../desk.js';
  * @param {{saved: T | undefined, draft: Partial<T>, editor: number | undefined}} state @param {T} saved
  */
 export function mergeDraft(state, saved) {
-  const edits = Object.entries(state.editor === desk.user?.id ? state.draft : {})
-    .filter(([name, value]) => value !== state.saved?.[/** @type {keyof T} */ (name)]);
+  const edits = Object.entries(state.editor === desk.user?.id ? state.draft : {}).filter(
+    ([name, value]) => value !== state.saved?.[/** @type {keyof T} */ (name)],
+  );
   Object.assign(state, { saved, draft: { ...saved, ...Object.fromEntries(edits) }, editor: desk.user?.id });
 }

@@ -63,8 +63,12 @@ const nextStep = () => steps.find((step) => !isDone(step));
 const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '');
 
 /** @param {import('../desk.js').User} user */
-const isReader = (user) => user.role === 'STUDENT' && Boolean(user.name) && !user.staff_role
-  && !isScreen(user) && !user.student_id?.startsWith('api:');
+const isReader = (user) =>
+  user.role === 'STUDENT'
+  && Boolean(user.name)
+  && !user.staff_role
+  && !isScreen(user)
+  && !user.student_id?.startsWith('api:');
 
 async function read() {
   const { branch } = desk;
@@ -72,8 +76,12 @@ async function read() {
   const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
   const lately = `start_time=${around(-runsDays)}&end_time=${around(runsDays)}&over=true&page_size=1`;
   const [hours, rules, people, screens, signIn, used, told] = await Promise.all([
-    ask('/v1/openingHours'), allRules(), ask('/v1/users'), ask('/v1/users?query=screen-'),
-    ask('/v1/sessions:ways'), branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
+    ask('/v1/openingHours'),
+    allRules(),
+    ask('/v1/users'),
+    ask('/v1/users?query=screen-'),
+    ask('/v1/sessions:ways'),
+    branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
     ask('/v1/announcements'),
   ]);
   if (number < answered) {
@@ -126,9 +134,13 @@ export const firstSteps = {
   view: () => html`
     <div class="title"><h1>${say('steps.title')}</h1>
       ${isAway() ? nothing : html`<button @click=${putAway}>${say('steps.put-away')}</button>`}</div>
-    ${loaded(() => withSeats(() => html`
+    ${loaded(() =>
+      withSeats(
+        () => html`
       <p class="lead">${say(nextStep() ? 'steps.how' : 'steps.all-done')}</p>
-      ${stepList()}`))}`,
+      ${stepList()}`,
+      ),
+    )}`,
 };
 
 function putAway() {
@@ -154,11 +166,14 @@ const progress = () => html`
   <span class="progress" aria-hidden="true">${steps.map((step) => html`<i class=${isDone(step) ? 'done' : ''}></i>`)}
   </span><small class="count">${say('steps.count', { done: doneCount(), all: steps.length })}</small>`;
 
-export const stepList = () => (!isKnown() ? loading() : html`
+export const stepList = () =>
+  !isKnown()
+    ? loading()
+    : html`
   ${isMailOff ? mailOffNotice() : nothing}
   <div class="steps"><p role="status">${progress()}</p>
     <ol>${steps.map(item)}</ol></div>
-  <p class="lead"><a href="#import">${say('steps.switching')}</a></p>`);
+  <p class="lead"><a href="#import">${say('steps.switching')}</a></p>`;
 
 /** @param {Step} step @param {number} at */
 function item(step, at) {
@@ -182,9 +197,9 @@ function standing(step) {
   if (step === 'codes' || !isFound(step)) {
     return say(`steps.${step}-how`);
   }
-  return step !== 'seats' ? say(`steps.${step}-done`) : [
-    seatCount([...desk.live?.seats.values() ?? []]),
-    count('steps.area', desk.areas.length)].join(' · ');
+  return step !== 'seats'
+    ? say(`steps.${step}-done`)
+    : [seatCount([...(desk.live?.seats.values() ?? [])]), count('steps.area', desk.areas.length)].join(' · ');
 }
 
 /** @param {Step} step */
@@ -197,16 +212,26 @@ function stepButton(step) {
   if (step === 'seats' && !desk.branch) {
     return html`<a class=${look} href="#seats/new">${say('staff.add-branch')}</a>`;
   }
-  return step === 'codes' ? html`<a class=${look} href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}"
+  return step === 'codes'
+    ? html`<a class=${look} href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}"
     target="_blank" rel="noopener">${text}<span class="unseen"> ${say('steps.new-tab')}</span></a>`
     : html`<a class=${look} href="#${step === 'screen' ? 'screens' : step}">${text}</a>`;
 }
 
 // Shows the enabled sign-in methods. They are server options, so they can't be changed here.
 function explainSignIn() {
-  open(() => form(say('steps.sign-in'), html`
-    <ul class="ways">${/** @type {const} */ (['university', 'passwords', 'registration']).map((each) => html`
-      <li>${say(`steps.way-${each}`)} <b>${say(ways[each] ? 'steps.on' : 'steps.off')}</b></li>`)}</ul>
+  open(() =>
+    form(
+      say('steps.sign-in'),
+      html`
+    <ul class="ways">${
+      /** @type {const} */ (['university', 'passwords', 'registration']).map(
+        (each) => html`
+      <li>${say(`steps.way-${each}`)} <b>${say(ways[each] ? 'steps.on' : 'steps.off')}</b></li>`,
+      )
+    }</ul>
     <p>${say('steps.ways-how')}</p>
-    <p>${say('steps.ways-manual', { folder: manualFolder })}</p>`));
+    <p>${say('steps.ways-manual', { folder: manualFolder })}</p>`,
+    ),
+  );
 }

@@ -65,17 +65,27 @@ export const hours = {
   },
   view: () => html`
     <div class="title"><h1>${say('staff.hours')}</h1>
-      ${select(say('staff.place'), 'area', [{ id: '', text: say('staff.whole-library') }, ...areaChoices()], state.area,
-        (event) => { state.area = value(event); load(read); })}
+      ${select(
+        say('staff.place'),
+        'area',
+        [{ id: '', text: say('staff.whole-library') }, ...areaChoices()],
+        state.area,
+        (event) => {
+          state.area = value(event);
+          load(read);
+        },
+      )}
       <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
     ${whoWasTold()}
-    ${loaded(() => html`
+    ${loaded(
+      () => html`
       <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>${weekButton()}</div>
         ${week()}
         <p class="small">${say('zone.named', { zone: zoneNow() ?? '' })}</p></section>
-      ${calendar()}`)}`,
+      ${calendar()}`,
+    )}`,
 };
 
 const place = () => ({ branch: desk.branch, area: state.area });
@@ -92,8 +102,7 @@ const ofAll = () => state.all.find((each) => !each.branch && !each.area);
 const wider = () => say(state.area ? 'staff.as-library' : hasWeek(ofAll()) ? 'staff.as-all' : 'staff.always-open');
 
 /** Returns the time zone to prefill: the configured zone, an empty string if inherited, or else the browser's zone. */
-const zone = () => own()?.time_zone
-  || (state.area || ofAll()?.time_zone ? '' : browserZone());
+const zone = () => own()?.time_zone || (state.area || ofAll()?.time_zone ? '' : browserZone());
 
 function weekButton() {
   const isFirst = !state.area && !hasWeek(own()) && !hasWeek(ofAll());
@@ -110,9 +119,14 @@ function week() {
   return html`<dl>${weekdays.map((weekday, at) => {
     const times = set.filter((each) => each.days?.includes(weekday));
     return html`<div><dt>${weekdayName(at)}</dt>
-      <dd>${times.length ? times.map(({ opens, closes }, index) =>
-        html`${index ? ', ' : ''}<span>${clockName(opens)}</span> – <span>${clockName(closes)}</span>`)
-        : say('staff.closed')}</dd></div>`;
+      <dd>${
+        times.length
+          ? times.map(
+              ({ opens, closes }, index) =>
+                html`${index ? ', ' : ''}<span>${clockName(opens)}</span> – <span>${clockName(closes)}</span>`,
+            )
+          : say('staff.closed')
+      }</dd></div>`;
   })}</dl>`;
 }
 
@@ -149,7 +163,7 @@ function times(each) {
   return open.some((one) => time(one.end_time).getTime() - time(one.start_time).getTime() >= length)
     ? say('staff.all-day')
     : open.map((one) => `${clock(time(one.start_time))} – ${clock(time(one.end_time))}`).join(', ')
-      || say('staff.closed');
+        || say('staff.closed');
 }
 
 /** @param {Schemas['OpenDay']} each @param {string} today */
@@ -157,7 +171,9 @@ function cell(each, today) {
   const id = each.date ?? '';
   const isSpecial = Boolean(own()?.special_days?.some((one) => one.date === id));
   const kind = [
-    each.open_periods?.length ? '' : 'shut', isSpecial ? 'special' : '', id.startsWith(state.month) ? '' : 'other',
+    each.open_periods?.length ? '' : 'shut',
+    isSpecial ? 'special' : '',
+    id.startsWith(state.month) ? '' : 'other',
   ].join(' ');
   return html`
     <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} data-date=${id}
@@ -171,11 +187,16 @@ function cell(each, today) {
 function editDay(each, isSpecial) {
   const first = each.date ?? '';
   let kind = each.open_periods?.length ? 'open' : 'closed';
-  const spans = (each.open_periods ?? []).map((one) => (
-    { opens: timeOfDay(time(one.start_time)), closes: timeOfDay(time(one.end_time)) }));
+  const spans = (each.open_periods ?? []).map((one) => ({
+    opens: timeOfDay(time(one.start_time)),
+    closes: timeOfDay(time(one.end_time)),
+  }));
   const choice = (/** @type {string} */ id, /** @type {import('../../words.js').Text} */ text) => html`
     <label class="box"><input type="radio" name="kind" value=${id} .checked=${kind === id}
-      @change=${() => { choose(id); show(); }}> ${say(text)}</label>`;
+      @change=${() => {
+        choose(id);
+        show();
+      }}> ${say(text)}</label>`;
   const choose = (/** @type {string} */ id) => {
     kind = id;
     if (id === 'open' && !spans.length) {
@@ -185,36 +206,47 @@ function editDay(each, isSpecial) {
   const title = day(moment(first, '12:00'));
   const where = state.area ? ` · ${areaName(state.area)}` : '';
   const change = previewedHours('/v1/openingHours:setSpecialDays', '/v1/openingHours:previewSpecialDays');
-  open(() => form(shortDay(moment(first, '12:00')) + where, html`
+  open(() =>
+    form(
+      shortDay(moment(first, '12:00')) + where,
+      html`
     <fieldset><legend>${say('staff.on-this-day')}</legend>
       ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
       ${isSpecial ? choice('usual', 'staff.as-usual') : nothing}</fieldset>
-    ${kind === 'open' ? html`<div class="day-form">${spanFields(spans, title)}
-      ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>` : nothing}
+    ${
+      kind === 'open'
+        ? html`<div class="day-form">${spanFields(spans, title)}
+      ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>`
+        : nothing
+    }
     ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true })}
     ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
-    ${change.view()}${cancelBox()}`, {
-    text: say('staff.save'),
-    said: say('staff.said-hours'),
-    send: async (values) => {
-      const dates = [];
-      for (let next = first; next <= values.last && dates.length < daysAtOnceMax; next = plus(next, 1)) {
-        dates.push(next);
-      }
-      if (kind === 'open' && !spans.length) {
-        desk.problem = say('staff.no-times');
-        return;
-      }
-      const openTimes = kind === 'open' ? spans : [];
-      const body = {
-        ...place(), cancel_reservations: Boolean(values.cancel_reservations),
-        usual_dates: kind === 'usual' ? dates : [],
-        special_days: kind === 'usual' ? [] : dates.map((one) => (
-          { date: one, open_times: openTimes, reason: values.reason })),
-      };
-      await change.send(body);
-      await refresh();
-      close();
-    },
-  }));
+    ${change.view()}${cancelBox()}`,
+      {
+        text: say('staff.save'),
+        said: say('staff.said-hours'),
+        send: async (values) => {
+          const dates = [];
+          for (let next = first; next <= values.last && dates.length < daysAtOnceMax; next = plus(next, 1)) {
+            dates.push(next);
+          }
+          if (kind === 'open' && !spans.length) {
+            desk.problem = say('staff.no-times');
+            return;
+          }
+          const openTimes = kind === 'open' ? spans : [];
+          const body = {
+            ...place(),
+            cancel_reservations: Boolean(values.cancel_reservations),
+            usual_dates: kind === 'usual' ? dates : [],
+            special_days:
+              kind === 'usual' ? [] : dates.map((one) => ({ date: one, open_times: openTimes, reason: values.reason })),
+          };
+          await change.send(body);
+          await refresh();
+          close();
+        },
+      },
+    ),
+  );
 }

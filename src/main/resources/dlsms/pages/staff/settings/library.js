@@ -16,7 +16,9 @@ const pictures = 'image/png,image/jpeg,image/webp,image/svg+xml';
 const colourFirst = '#1d4f91';
 
 const titles = /** @type {const} */ ({
-  imprint_url: 'library.imprint', privacy_url: 'library.privacy', accessibility_url: 'library.accessibility',
+  imprint_url: 'library.imprint',
+  privacy_url: 'library.privacy',
+  accessibility_url: 'library.accessibility',
 });
 const linkNames = /** @type {(keyof typeof titles)[]} */ (Object.keys(titles));
 
@@ -48,29 +50,41 @@ const settings = () => html`
       <section class="card columns">
         ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
         ${field(say('staff.library-contact'), 'contact', state.draft.contact)}
-        ${select(say('field.default_language'), 'default_language',
-    Object.entries(languages).map(([id, text]) => ({ id, text, lang: id })), state.draft.default_language ?? 'en')}
+        ${select(
+          say('field.default_language'),
+          'default_language',
+          Object.entries(languages).map(([id, text]) => ({ id, text, lang: id })),
+          state.draft.default_language ?? 'en',
+        )}
         <label class="field">${say('staff.logo')}
           <input type="file" name="logo" accept=${pictures} @change=${choose}></label>
-        ${state.draft.logo ? html`
-          <div><button type="button" @click=${() => { state.draft.logo = ''; show(); }}>${say('staff.no-logo')}
-            </button></div>` : nothing}
+        ${
+          state.draft.logo
+            ? html`
+          <div><button type="button" @click=${() => {
+            state.draft.logo = '';
+            show();
+          }}>${say('staff.no-logo')}
+            </button></div>`
+            : nothing
+        }
         <div class="row colour">
           ${field(say('staff.colour'), 'colour', state.draft.colour, { hint: colourFirst, max: 7 })}
           <input type="color" name="colour" aria-label=${say('staff.choose-colour')}
             .value=${isColour() ? state.draft.colour : colourFirst}></div>
       </section>
       <section class="card columns"><h2>${say('staff.links')}</h2>
-        ${linkNames.map((name) => field(say(titles[name]), name, state.draft[name],
-    { type: 'url', max: 500, hint: 'https://' }))}</section>
+        ${linkNames.map((name) =>
+          field(say(titles[name]), name, state.draft[name], { type: 'url', max: 500, hint: 'https://' }),
+        )}</section>
     </div>
     <section class="card effect">${preview([brand(state.draft), links(state.draft)])}
       <button class="main">${say('staff.save')}</button></section>
   </form>`;
 
 /** @param {import('../desk.js').Drawn[]} parts */
-const preview = (parts) => (parts.some((each) => each !== nothing)
-  ? html`<h2>${say('staff.how-it-looks')}</h2>${parts}` : nothing);
+const preview = (parts) =>
+  parts.some((each) => each !== nothing) ? html`<h2>${say('staff.how-it-looks')}</h2>${parts}` : nothing;
 
 const isColour = () => /^#[0-9a-f]{6}$/i.test(state.draft.colour ?? '');
 
@@ -84,19 +98,22 @@ function typed(event) {
 }
 
 /** @param {Event} event */
-const choose = (event) => attempt(async () => {
-  const input = /** @type {HTMLInputElement} */ (event.target);
-  const file = input.files?.[0];
-  input.value = ''; // so that the same file can be selected again after editing it
-  if (file && file.size > logoBytesMax) {
-    throw refusal('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
-  } else if (file) {
-    const picture = new Image();
-    picture.src = `data:${file.type};base64,${await inBase64(file)}`;
-    await picture.decode().catch(() => { throw refusal('logo', say('staff.logo-wrong')); });
-    state.draft.logo = picture.src;
-  }
-});
+const choose = (event) =>
+  attempt(async () => {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    const file = input.files?.[0];
+    input.value = ''; // so that the same file can be selected again after editing it
+    if (file && file.size > logoBytesMax) {
+      throw refusal('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
+    } else if (file) {
+      const picture = new Image();
+      picture.src = `data:${file.type};base64,${await inBase64(file)}`;
+      await picture.decode().catch(() => {
+        throw refusal('logo', say('staff.logo-wrong'));
+      });
+      state.draft.logo = picture.src;
+    }
+  });
 
 /** @param {SubmitEvent} event */
 function save(event) {
@@ -124,8 +141,11 @@ function sentence({ field: name, message }) {
   if (name in titles) {
     return say('staff.link-wrong', { link: say(titles[/** @type {keyof typeof titles} */ (name)]) });
   }
-  return name === 'colour' ? say(isColour() ? 'staff.colour-pale' : 'staff.colour-wrong')
-    : name === 'logo' ? say('staff.logo-wrong') : message;
+  return name === 'colour'
+    ? say(isColour() ? 'staff.colour-pale' : 'staff.colour-wrong')
+    : name === 'logo'
+      ? say('staff.logo-wrong')
+      : message;
 }
 
 /**

@@ -154,19 +154,25 @@ export function unitSize(name, unit) {
  * Returns the largest unit in which a duration is a whole number.
  * @param {string} name @param {Value} value
  */
-export const bestUnit = (name, value) => (value
-  ? catalogue[name].units?.filter((unit) => Number(value) % unitSize(name, unit) === 0).pop() : catalogue[name].unit);
+export const bestUnit = (name, value) =>
+  value
+    ? catalogue[name].units?.filter((unit) => Number(value) % unitSize(name, unit) === 0).pop()
+    : catalogue[name].unit;
 
 /** @type {Record<string, Intl.NumberFormat>} */
 const formats = {};
 
 /** @param {Unit} [unit] */
 const format = (unit) =>
-  formats[unit ?? ''] ??= new Intl.NumberFormat(locale, unit && { style: 'unit', unit, unitDisplay: 'long' });
+  (formats[unit ?? ''] ??= new Intl.NumberFormat(locale, unit && { style: 'unit', unit, unitDisplay: 'long' }));
 
 /** @param {Unit} unit @param {number} amount selects the plural form */
 export const unitName = (unit, amount = 10) =>
-  format(unit).formatToParts(amount).filter((part) => part.type === 'unit').map((part) => part.value).join(' ');
+  format(unit)
+    .formatToParts(amount)
+    .filter((part) => part.type === 'unit')
+    .map((part) => part.value)
+    .join(' ');
 
 /** @param {string} name @param {Value} value */
 export function valueText(name, value) {
@@ -202,12 +208,17 @@ export function valueError(name, value) {
  * @param {string} query
  */
 export function findRules(query) {
-  const described = Object.entries(topics).flatMap(([topic, rules]) => Object.entries(rules).map(([name, { unit }]) =>
-    plain([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' '))));
-  return plain(query).split(',').flatMap((phrase) => {
-    const words = phrase.split(/[^\p{L}\p{M}]+/u).filter((word) => !/^[a-z]?$/.test(word));
-    const scores = described.map((text) => words.filter((word) => text.includes(word)).length);
-    const best = Math.max(1, ...scores);
-    return ruleNames.filter((name, index) => scores[index] === best || name === phrase.trim());
-  });
+  const described = Object.entries(topics).flatMap(([topic, rules]) =>
+    Object.entries(rules).map(([name, { unit }]) =>
+      plain([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' ')),
+    ),
+  );
+  return plain(query)
+    .split(',')
+    .flatMap((phrase) => {
+      const words = phrase.split(/[^\p{L}\p{M}]+/u).filter((word) => !/^[a-z]?$/.test(word));
+      const scores = described.map((text) => words.filter((word) => text.includes(word)).length);
+      const best = Math.max(1, ...scores);
+      return ruleNames.filter((name, index) => scores[index] === best || name === phrase.trim());
+    });
 }

@@ -38,7 +38,7 @@ function requests({ scope, title, values }) {
     throw invalid(say('rules.wrong', { rule: ruleLabel(wrong), scope: title, error: valueError(wrong, rules[wrong]) }));
   } else if (isMoved && (saved(rules) || unsaved().some(takesSameDays))) {
     throw invalid(say('staff.period-taken'));
-  } else if (isEmpty(rules) && (isMoved && !saved(scope) || values.explanation)) {
+  } else if (isEmpty(rules) && ((isMoved && !saved(scope)) || values.explanation)) {
     throw invalid(say('staff.rules-empty'));
   }
   return isMoved && saved(scope) ? [rules, scope] : [rules];
@@ -48,10 +48,11 @@ function requests({ scope, title, values }) {
  * Sends a request. If a list is refused, the error names the rule and gives an example.
  * @param {'set' | 'try'} method @param {object} body
  */
-const post = (method, body) => ask(`/v1/bookingRules:${method}`, { verb: 'POST', body }).catch((error) => {
-  const example = error instanceof Problem && catalogue[error.field]?.example;
-  throw example ? invalid(say('staff.list-wrong', { rule: ruleLabel(error.field), example })) : error;
-});
+const post = (method, body) =>
+  ask(`/v1/bookingRules:${method}`, { verb: 'POST', body }).catch((error) => {
+    const example = error instanceof Problem && catalogue[error.field]?.example;
+    throw example ? invalid(say('staff.list-wrong', { rule: ruleLabel(error.field), example })) : error;
+  });
 
 /**
  * Tries all edits on the reservations of the last four weeks.
@@ -80,7 +81,8 @@ export async function saveChanges(reason) {
     }
     const { scope } = edits;
     draft.all = [...draft.all.filter((each) => !isSameScope(each, scope)), ...stored.filter((each) => !isEmpty(each))];
-    if (editsOf(scope) === edits || !isSameScope(stored[0], scope)) { // keep what staff have typed meanwhile
+    if (editsOf(scope) === edits || !isSameScope(stored[0], scope)) {
+      // keep what staff have typed meanwhile
       draft.edits.delete(keyOf(scope));
     }
     if (isSameScope(scope, draft.scope)) {

@@ -80,8 +80,12 @@ export function edit(name, value, typed, scope = draft.scope) {
   if (value === before[name]) {
     delete values[name];
   }
-  draft.edits.set(keyOf(scope),
-    { scope: scopeOf(scope), title: scopeName(scope), values, typed: { ...earlier?.typed, [name]: typed } });
+  draft.edits.set(keyOf(scope), {
+    scope: scopeOf(scope),
+    title: scopeName(scope),
+    values,
+    typed: { ...earlier?.typed, [name]: typed },
+  });
 }
 
 export const changedFields = (scope = draft.scope) => Object.keys(editsOf(scope)?.values ?? {});
@@ -95,8 +99,11 @@ export const isEmpty = (rules) => ruleNames.every((name) => rules[name] === unde
  * Returns the scopes that have rules or edits, and the given ones.
  * @param {Scope[]} more
  */
-export const knownScopes = (...more) => [...new Map([...draft.all, ...unsaved().map((each) => each.scope), ...more]
-  .map((each) => [keyOf(each), scopeOf(each)])).values()];
+export const knownScopes = (...more) => [
+  ...new Map(
+    [...draft.all, ...unsaved().map((each) => each.scope), ...more].map((each) => [keyOf(each), scopeOf(each)]),
+  ).values(),
+];
 
 /** @param {Scope} scope */
 const rank = (scope) => (scope.group ? 3 : 0) + (scope.area ? 2 : scope.branch ? 1 : 0);
@@ -105,25 +112,31 @@ const rank = (scope) => (scope.group ? 3 : 0) + (scope.area ? 2 : scope.branch ?
  * Orders scopes as the server's RuleBook does, strongest first.
  * @param {Scope} one @param {Scope} other
  */
-const byPrecedence = (one, other) => rank(other) - rank(one)
+const byPrecedence = (one, other) =>
+  rank(other) - rank(one)
   || (other.first_day ?? '').localeCompare(one.first_day ?? '')
   || (one.last_day ?? '').localeCompare(other.last_day ?? '')
   || daysOf(one).length - daysOf(other).length
   || dayNumbers(one).localeCompare(dayNumbers(other));
 
 /** @param {Scope} scope */
-const dayNumbers = (scope) => daysOf(scope).map((day) => weekdays.findIndex((each) => each === day)).join('');
+const dayNumbers = (scope) =>
+  daysOf(scope)
+    .map((day) => weekdays.findIndex((each) => each === day))
+    .join('');
 
 /**
  * Returns the edited rules that cover the selected place and group on a day, strongest first.
  * @param {string} day empty for only the undated rules
  * @param {readonly string[]} days the weekdays, all of which the rules must cover
  */
-export const layersOn = (day, days = [weekdayOf(day)]) => knownScopes().map((each) => edited(each))
-  .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === draft.scope[name]))
-  .filter((each) => !each.first_day || each.first_day <= day && day <= (each.last_day ?? ''))
-  .filter((each) => days.every((name) => daysOf(each).includes(name)))
-  .sort(byPrecedence);
+export const layersOn = (day, days = [weekdayOf(day)]) =>
+  knownScopes()
+    .map((each) => edited(each))
+    .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === draft.scope[name]))
+    .filter((each) => !each.first_day || (each.first_day <= day && day <= (each.last_day ?? '')))
+    .filter((each) => days.every((name) => daysOf(each).includes(name)))
+    .sort(byPrecedence);
 
 /** Returns the edited rules of the selected scope, followed by those that it inherits from. */
 export function layers() {
@@ -139,9 +152,12 @@ export const setTime = (name, scope) =>
   draft.sources.find((each) => each.rule === name && isSameScope(each, scope))?.set_time;
 
 /** @param {Scope} scope */
-export const scopeName = (scope) => [
-  scope.area ? areaName(scope.area) : scope.branch ? branchName() : say('staff.all-libraries'),
-  scope.group && say('staff.group-named', { group: scope.group }),
-  scope.first_day && scope.last_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day)}`,
-  scope.weekdays && weekdayList(scope.weekdays, 'short'),
-].filter(Boolean).join(' · ');
+export const scopeName = (scope) =>
+  [
+    scope.area ? areaName(scope.area) : scope.branch ? branchName() : say('staff.all-libraries'),
+    scope.group && say('staff.group-named', { group: scope.group }),
+    scope.first_day && scope.last_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day)}`,
+    scope.weekdays && weekdayList(scope.weekdays, 'short'),
+  ]
+    .filter(Boolean)
+    .join(' · ');

@@ -19,7 +19,10 @@ export const clearFilter = () => Object.assign(filter, { query: '', showsAll: fa
 export const ruleSearch = () => html`
   <input type="search" id="rule-search" autocomplete="off" maxlength="200" aria-label=${say('rules.search')}
     placeholder=${say('rules.search')} .value=${filter.query} @keydown=${toFirstResult}
-    @input=${(/** @type {Event} */ event) => { filter.query = value(event); show(); }}>`;
+    @input=${(/** @type {Event} */ event) => {
+      filter.query = value(event);
+      show();
+    }}>`;
 
 /** @param {KeyboardEvent} event */
 function toFirstResult(event) {
@@ -35,19 +38,32 @@ export function ruleList() {
   const isSearching = Boolean(filter.query.trim());
   const shown = new Set(isSearching ? found(from) : filter.showsAll ? ruleNames : applying(from));
   const isFiltered = isSearching || filter.showsAll;
-  const toggle = () => { Object.assign(filter, { query: '', showsAll: !isFiltered }); show(); };
+  const toggle = () => {
+    Object.assign(filter, { query: '', showsAll: !isFiltered });
+    show();
+  };
   return html`
     <div class="rule-offers">
       <span class="small ${isSearching ? '' : 'unseen'}" role="status">${
-        isSearching ? count('rules.found', shown.size) : ''}</span>
-      ${suggested.map((name) => (isSearching || shown.has(name) ? nothing : html`
-        <button type="button" class="chip" value=${name} @click=${() => add(name)}>+ ${ruleLabel(name)}</button>`))}
-      <button type="button" class="rule-link" @click=${toggle}>${
-        say(isFiltered ? 'rules.show-applying' : 'rules.show-all')}</button></div>
-    ${Object.entries(topics).map(([topic, rules]) => (Object.keys(rules).some((name) => shown.has(name)) ? html`
+        isSearching ? count('rules.found', shown.size) : ''
+      }</span>
+      ${suggested.map((name) =>
+        isSearching || shown.has(name)
+          ? nothing
+          : html`
+        <button type="button" class="chip" value=${name} @click=${() => add(name)}>+ ${ruleLabel(name)}</button>`,
+      )}
+      <button type="button" class="rule-link" @click=${toggle}>${say(
+        isFiltered ? 'rules.show-applying' : 'rules.show-all',
+      )}</button></div>
+    ${Object.entries(topics).map(([topic, rules]) =>
+      Object.keys(rules).some((name) => shown.has(name))
+        ? html`
       <section class="card rule-topic"><h2>${topicTitle(topic)}</h2>
         <ul>${Object.keys(rules).map((name) => (shown.has(name) ? ruleRow(name, from) : nothing))}</ul>
-      </section>` : nothing))}`;
+      </section>`
+        : nothing,
+    )}`;
 }
 
 /**
@@ -56,8 +72,8 @@ export function ruleList() {
  */
 function found(from) {
   const matches = findRules(filter.query);
-  const isRelevant = (/** @type {string} */ name) => matches.includes(catalogue[name].needs ?? '')
-    || matches.some((each) => catalogue[each].brings?.[name]);
+  const isRelevant = (/** @type {string} */ name) =>
+    matches.includes(catalogue[name].needs ?? '') || matches.some((each) => catalogue[each].brings?.[name]);
   return [...matches, ...applying(from).filter(isRelevant)];
 }
 
@@ -70,13 +86,18 @@ function applying(from) {
   const today = hasDays(draft.scope) ? [] : layersOn(date(libraryNow()));
   /** @type {Record<string, unknown>} */
   const isReplaced = {
-    check_in_late_minutes: valueOf('no_check_in'), meal_from: valueOf('mealtimes'), meal_until: valueOf('mealtimes'),
+    check_in_late_minutes: valueOf('no_check_in'),
+    meal_from: valueOf('mealtimes'),
+    meal_until: valueOf('mealtimes'),
   };
   return ruleNames.filter((name) => {
     const { needs, byDefault } = catalogue[name];
-    return sourceOf(name, [...from, ...today]) || name in (editsOf()?.typed ?? {})
-      || byDefault !== undefined && !isReplaced[name] && (!needs || (valueOf(needs) ?? 'none') !== 'none')
-      || name === 'networks' && valueOf('presence') === 'network';
+    return (
+      sourceOf(name, [...from, ...today])
+      || name in (editsOf()?.typed ?? {})
+      || (byDefault !== undefined && !isReplaced[name] && (!needs || (valueOf(needs) ?? 'none') !== 'none'))
+      || (name === 'networks' && valueOf('presence') === 'network')
+    );
   });
 }
 

@@ -26,16 +26,30 @@ const common = ['two-hours-at-a-time', 'today-and-tomorrow', 'before-the-exams',
 let presets;
 
 /** @param {(scope: Scope) => unknown} turnTo */
-export const choosePreset = (turnTo) => attempt(async () => {
-  presets ??= await Promise.all(Object.keys(texts).filter((key) => key.startsWith(titlePrefix)).map(load));
-  const all = presets;
-  const list = (/** @type {boolean} */ areCommon) => html`
-    <ul class="people rule-presets">${all.filter(({ name }) => common.includes(name) === areCommon).map((each) => html`
+export const choosePreset = (turnTo) =>
+  attempt(async () => {
+    presets ??= await Promise.all(
+      Object.keys(texts)
+        .filter((key) => key.startsWith(titlePrefix))
+        .map(load),
+    );
+    const all = presets;
+    const list = (/** @type {boolean} */ areCommon) => html`
+    <ul class="people rule-presets">${all
+      .filter(({ name }) => common.includes(name) === areCommon)
+      .map(
+        (each) => html`
       <li><button type="button" value=${each.name} ?autofocus=${each.name === common[0]}
-        @click=${() => showPreset(each, turnTo)}>${each.title} <small>${summary(each)}</small></button></li>`)}</ul>`;
-  open(() => form(say('rules.presets'), html`${list(true)}
-    <details class="more-presets"><summary>${say('rules.more-presets')}</summary>${list(false)}</details>`));
-});
+        @click=${() => showPreset(each, turnTo)}>${each.title} <small>${summary(each)}</small></button></li>`,
+      )}</ul>`;
+    open(() =>
+      form(
+        say('rules.presets'),
+        html`${list(true)}
+    <details class="more-presets"><summary>${say('rules.more-presets')}</summary>${list(false)}</details>`,
+      ),
+    );
+  });
 
 /** @param {string} key @returns {Promise<Preset>} */
 async function load(key) {
@@ -60,28 +74,45 @@ function summary({ parts }) {
 }
 
 /** @param {Preset} preset @param {(scope: Scope) => unknown} turnTo */
-const showPreset = ({ title, parts }, turnTo) => open(() => form(title, html`
+const showPreset = ({ title, parts }, turnTo) =>
+  open(() =>
+    form(
+      title,
+      html`
   <p>${say('rules.preset-how')}</p>
-  ${parts.map((part, index) => html`
+  ${parts.map(
+    (part, index) => html`
     <div class="card columns rule-part">${targetFields(part, `${index}-`)}
       <ul>${lines(part).map((line) => html`<li>${line}</li>`)}</ul>
-      ${parts.length > 1 && placeholders(part).length
-        ? html`<p class="small">${say('rules.preset-optional')}</p>` : nothing}</div>`)}`, {
-  text: say('rules.use-preset'),
-  send: async (values) => {
-    const chosen = parts.flatMap((part, index) => {
-      const scope = target(part, (name) => values[`${index}-${name}`]);
-      const weekdays = part.weekdays ? ticked(values, `${index}-`) : draft.scope.weekdays;
-      return scope && (!part.weekdays || weekdays?.length) ? [{ part, scope: scopeOf({ ...scope, weekdays }) }] : [];
-    });
-    if (!chosen.length) {
-      throw invalid(say('rules.preset-incomplete'));
-    }
-    chosen.forEach(({ part, scope }) => namesIn(part).forEach((name) => edit(name, part[name], undefined, scope)));
-    close();
-    await turnTo(chosen[0].scope);
-  },
-}, html`<button type="button" @click=${() => choosePreset(turnTo)}>${say('rules.other-presets')}</button>`));
+      ${
+        parts.length > 1 && placeholders(part).length
+          ? html`<p class="small">${say('rules.preset-optional')}</p>`
+          : nothing
+      }</div>`,
+  )}`,
+      {
+        text: say('rules.use-preset'),
+        send: async (values) => {
+          const chosen = parts.flatMap((part, index) => {
+            const scope = target(part, (name) => values[`${index}-${name}`]);
+            const weekdays = part.weekdays ? ticked(values, `${index}-`) : draft.scope.weekdays;
+            return scope && (!part.weekdays || weekdays?.length)
+              ? [{ part, scope: scopeOf({ ...scope, weekdays }) }]
+              : [];
+          });
+          if (!chosen.length) {
+            throw invalid(say('rules.preset-incomplete'));
+          }
+          chosen.forEach(({ part, scope }) =>
+            namesIn(part).forEach((name) => edit(name, part[name], undefined, scope)),
+          );
+          close();
+          await turnTo(chosen[0].scope);
+        },
+      },
+      html`<button type="button" @click=${() => choosePreset(turnTo)}>${say('rules.other-presets')}</button>`,
+    ),
+  );
 
 /**
  * Returns the fields of a part's scope that hold made-up values.
@@ -91,8 +122,11 @@ const placeholders = (part) => ['area', 'group', 'first_day', 'last_day'].filter
 
 /** @param {Rules} part @param {string} prefix */
 const targetFields = (part, prefix) => html`
-  ${part.area ? select(say('rules.area'), `${prefix}area`, [{ id: '', text: '–' }, ...areaChoices()])
-    : html`<h3>${scopeName(draft.scope)}</h3>`}
+  ${
+    part.area
+      ? select(say('rules.area'), `${prefix}area`, [{ id: '', text: '–' }, ...areaChoices()])
+      : html`<h3>${scopeName(draft.scope)}</h3>`
+  }
   ${part.group ? field(say('staff.group'), `${prefix}group`, part.group, { max: 50 }) : nothing}
   ${part.first_day ? dayFields(prefix) : nothing}
   ${part.weekdays ? weekdayBoxes(prefix, part.weekdays) : nothing}`;

@@ -16,19 +16,37 @@ const debounceMillis = 400;
 
 /** Maps the API's refusal reasons to text keys. */
 const reasons = /** @type {Record<string, Text>} */ ({
-  TOO_SHORT: 'staff.because-short', LONGER_THAN_ALLOWED: 'staff.because-long',
+  TOO_SHORT: 'staff.because-short',
+  LONGER_THAN_ALLOWED: 'staff.because-long',
   START_BETWEEN_STEPS: 'staff.because-start',
-  NOT_OPEN_YET: 'staff.because-early', DAY_NOT_OPEN_YET: 'staff.because-early', DAY_TOO_LONG: 'staff.because-day',
-  DAY_HAS_ENOUGH: 'staff.because-day', WEEK_TOO_LONG: 'staff.because-week', WEEK_HAS_ENOUGH: 'staff.because-week',
-  TOO_MANY_OPEN: 'staff.because-many', HAS_SEAT_THEN: 'staff.because-two', PAUSED: 'staff.because-paused',
-  NOT_A_SLOT: 'staff.because-slot', LENGTH_BETWEEN_STEPS: 'staff.because-length',
-  TOO_LATE_TO_RESERVE: 'staff.because-late', ONLY_FOR_NOW: 'staff.because-early',
-  RESERVATION_NEEDED: 'staff.because-sat', MONTH_TOO_LONG: 'staff.because-month',
-  MONTH_HAS_ENOUGH: 'staff.because-month', TERM_TOO_LONG: 'staff.because-term', TERM_HAS_ENOUGH: 'staff.because-term',
-  ONLY_FOR_GROUPS: 'staff.because-group', NOT_FOR_GROUP: 'staff.because-group',
-  PAUSED_HERE: 'staff.because-paused', TOO_LATE_FOR_DAY: 'staff.because-late', GAP_TOO_SHORT: 'staff.because-gap',
-  EXTENDED_ENOUGH: 'staff.because-extended', TOO_FEW_PEOPLE: 'staff.because-few', TOO_FEW_GUESTS: 'staff.because-few',
-  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival', ONLY_SITTING_DOWN: 'staff.because-reserved',
+  NOT_OPEN_YET: 'staff.because-early',
+  DAY_NOT_OPEN_YET: 'staff.because-early',
+  DAY_TOO_LONG: 'staff.because-day',
+  DAY_HAS_ENOUGH: 'staff.because-day',
+  WEEK_TOO_LONG: 'staff.because-week',
+  WEEK_HAS_ENOUGH: 'staff.because-week',
+  TOO_MANY_OPEN: 'staff.because-many',
+  HAS_SEAT_THEN: 'staff.because-two',
+  PAUSED: 'staff.because-paused',
+  NOT_A_SLOT: 'staff.because-slot',
+  LENGTH_BETWEEN_STEPS: 'staff.because-length',
+  TOO_LATE_TO_RESERVE: 'staff.because-late',
+  ONLY_FOR_NOW: 'staff.because-early',
+  RESERVATION_NEEDED: 'staff.because-sat',
+  MONTH_TOO_LONG: 'staff.because-month',
+  MONTH_HAS_ENOUGH: 'staff.because-month',
+  TERM_TOO_LONG: 'staff.because-term',
+  TERM_HAS_ENOUGH: 'staff.because-term',
+  ONLY_FOR_GROUPS: 'staff.because-group',
+  NOT_FOR_GROUP: 'staff.because-group',
+  PAUSED_HERE: 'staff.because-paused',
+  TOO_LATE_FOR_DAY: 'staff.because-late',
+  GAP_TOO_SHORT: 'staff.because-gap',
+  EXTENDED_ENOUGH: 'staff.because-extended',
+  TOO_FEW_PEOPLE: 'staff.because-few',
+  TOO_FEW_GUESTS: 'staff.because-few',
+  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival',
+  ONLY_SITTING_DOWN: 'staff.because-reserved',
 });
 
 /**
@@ -37,8 +55,11 @@ const reasons = /** @type {Record<string, Text>} */ ({
  */
 let latest = { edits: '' };
 
-const fingerprint = () => JSON.stringify(unsaved().map((each) => edited(each.scope)),
-  (name, value) => (name === 'explanation' ? undefined : value));
+const fingerprint = () =>
+  JSON.stringify(
+    unsaved().map((each) => edited(each.scope)),
+    (name, value) => (name === 'explanation' ? undefined : value),
+  );
 
 /** Schedules a trial if the edits have changed since the last one. */
 export function refreshEffect() {
@@ -77,11 +98,21 @@ export function effect() {
   return html`
     ${hasFutureDays ? html`<p class="small">${say('staff.effect-all-days')}</p>` : nothing}
     <p>${refused ? count('rules.effect', all, { refused }) : say('rules.effect-none')}</p>
-    ${refused ? html`<ul>${trial.reasons?.map((each) => html`
-      <li>${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`)}</ul>` : nothing}
+    ${
+      refused
+        ? html`<ul>${trial.reasons?.map(
+            (each) => html`
+      <li>${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`,
+          )}</ul>`
+        : nothing
+    }
     ${hours ? html`<p class="small">${count('staff.freed', hours)}</p>` : nothing}
-    ${trial.untried_rules?.length ? html`<details><summary class="small">${say('staff.effect-untried')}</summary>
-      ${trial.untried_rules.map((each) => html`<p class="small">${ruleLabel(each)}</p>`)}</details>` : nothing}`;
+    ${
+      trial.untried_rules?.length
+        ? html`<details><summary class="small">${say('staff.effect-untried')}</summary>
+      ${trial.untried_rules.map((each) => html`<p class="small">${ruleLabel(each)}</p>`)}</details>`
+        : nothing
+    }`;
 }
 
 /** Renders the selected scope's rules as the students' page will, leaving out values that are still being typed. */
@@ -94,14 +125,23 @@ export function studentText() {
     if (source && !valueError(name, source[name])) {
       const since = changedFields(source).includes(name) ? undefined : setTime(name, source);
       rules[name] = catalogue[name].kind === 'list' ? tidyList(name, source[name]) : source[name];
-      rules.sources?.push(/** @type {import('../desk.js').Schemas['RuleSource']} */ (
-        { ...scopeOf(source), rule: name, explanation: source.explanation, set_time: since }));
+      rules.sources?.push(
+        /** @type {import('../desk.js').Schemas['RuleSource']} */ ({
+          ...scopeOf(source),
+          rule: name,
+          explanation: source.explanation,
+          set_time: since,
+        }),
+      );
     }
   }
   return ruleLists(/** @type {import('../desk.js').Schemas['BookingRules']} */ (rules), draft.scope.group ?? '');
 }
 
 /** @param {string} name @param {string} text */
-const tidyList = (name, text) => text.split(/[,;]/).map((item) => item.trim())
-  .filter((item) => (name === 'term_starts' ? /^\d\d-\d\d$/.test(item) && Date.parse(`2000-${item}`) : item))
-  .join(', ');
+const tidyList = (name, text) =>
+  text
+    .split(/[,;]/)
+    .map((item) => item.trim())
+    .filter((item) => (name === 'term_starts' ? /^\d\d-\d\d$/.test(item) && Date.parse(`2000-${item}`) : item))
+    .join(', ');

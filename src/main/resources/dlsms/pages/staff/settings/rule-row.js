@@ -6,10 +6,27 @@ import { say } from '../../words.js';
 import { show } from '../desk.js';
 import { value } from '../parts.js';
 import {
-  bestUnit, catalogue, isText, ruleHint, ruleLabel, unitName, unitSize, valueError, valueText,
+  bestUnit,
+  catalogue,
+  isText,
+  ruleHint,
+  ruleLabel,
+  unitName,
+  unitSize,
+  valueError,
+  valueText,
 } from './rule-catalogue.js';
 import {
-  changedFields, draft, edit, editsOf, hasDays, layersOn, saved, scopeName, setTime, sourceOf,
+  changedFields,
+  draft,
+  edit,
+  editsOf,
+  hasDays,
+  layersOn,
+  saved,
+  scopeName,
+  setTime,
+  sourceOf,
 } from './rule-draft.js';
 
 /** @typedef {import('./rule-catalogue.js').Value} Value */
@@ -36,8 +53,13 @@ export function ruleRow(name, layers) {
       <div class="rule-value ${isText(name) ? 'is-list' : ''}">
         ${choices ? choice(name, own, inherited, layers) : input(name, own, inherited)}</div>
       <p class="small rule-origin"><span id="origin-${name}">${origin(name, own, parent)}</span>
-        ${isChanged ? action(name, say('staff.undo'), saved()?.[name])
-          : own !== undefined ? action(name, say('staff.remove'), undefined) : nothing}
+        ${
+          isChanged
+            ? action(name, say('staff.undo'), saved()?.[name])
+            : own !== undefined
+              ? action(name, say('staff.remove'), undefined)
+              : nothing
+        }
         ${isText(name) && inherited && own === undefined ? action(name, say('rules.turn-off'), '') : nothing}</p>
       <p class="small rule-warning ${error ? 'is-error' : ''}" id="warning-${name}" ?hidden=${!warning}>${warning}</p>
     </li>`;
@@ -54,7 +76,8 @@ function caveat(name, layers) {
   }
   const today = hasDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
   return today && hasDays(today)
-    ? say('rules.overridden', { value: valueText(name, today[name]), scope: scopeName(today) }) : '';
+    ? say('rules.overridden', { value: valueText(name, today[name]), scope: scopeName(today) })
+    : '';
 }
 
 /** @param {string} name @param {Value} own @param {Rules} [parent] */
@@ -70,7 +93,8 @@ function origin(name, own, parent) {
   }
   if (parent) {
     return parent.branch || parent.group || hasDays(parent)
-      ? say('rules.from', { scope: scopeName(parent) }) : say('rules.from-all');
+      ? say('rules.from', { scope: scopeName(parent) })
+      : say('rules.from-all');
   }
   return say(byDefault === undefined ? 'rules.not-set' : 'rules.default');
 }
@@ -78,7 +102,10 @@ function origin(name, own, parent) {
 /** @param {string} name @param {string} text @param {Value} next */
 const action = (name, text, next) => html`
   <button type="button" class="rule-link" aria-describedby="label-${name}"
-    @click=${() => { change(name, next); focusRule(name); }}>${text}</button>`;
+    @click=${() => {
+      change(name, next);
+      focusRule(name);
+    }}>${text}</button>`;
 
 /** @param {string} name @param {Value} next @param {Typed} [typed] */
 function change(name, next, typed) {
@@ -95,16 +122,21 @@ function choice(name, own, inherited, layers) {
   const choose = (/** @type {Event} */ event) => {
     const next = choices.find((each) => String(each) === value(event));
     if (next && needs && !sourceOf(needs, layers)) {
-      Object.keys(brings).filter((other) => !sourceOf(other, layers)).forEach((other) => edit(other, brings[other]));
+      Object.keys(brings)
+        .filter((other) => !sourceOf(other, layers))
+        .forEach((other) => edit(other, brings[other]));
     }
     change(name, next);
   };
   return html`
     <select id="rule-${name}" name=${name} aria-describedby=${descriptions(name)} @input=${choose}>
       <option value="" .selected=${own === undefined}>${
-        inherited === undefined ? '–' : `(${valueText(name, inherited)})`}</option>
-      ${choices.map((each) => html`
-        <option value=${String(each)} .selected=${own === each}>${valueText(name, each)}</option>`)}</select>`;
+        inherited === undefined ? '–' : `(${valueText(name, inherited)})`
+      }</option>
+      ${choices.map(
+        (each) => html`
+        <option value=${String(each)} .selected=${own === each}>${valueText(name, each)}</option>`,
+      )}</select>`;
 }
 
 /** @param {string} name @param {Value} own @param {Value} inherited */
@@ -113,7 +145,7 @@ function input(name, own, inherited) {
   const typed = editsOf()?.typed[name];
   const unit = typed?.unit ?? bestUnit(name, own ?? inherited);
   const inField = (/** @type {Value} */ each) =>
-    String(typeof each === 'number' ? Number((each / unitSize(name, unit)).toFixed(2)) : each ?? '');
+    String(typeof each === 'number' ? Number((each / unitSize(name, unit)).toFixed(2)) : (each ?? ''));
   const text = typed?.text ?? inField(own);
   const amount = Number(text || inField(inherited)) || undefined;
   const enter = (/** @type {Typed} */ next) => change(name, parse(name, next), next);
@@ -123,12 +155,19 @@ function input(name, own, inherited) {
       aria-describedby=${descriptions(name)} aria-invalid=${Boolean(valueError(name, own))} .value=${text}
       placeholder=${(own ?? inherited) === '' ? say('rules.off') : inField(inherited)}
       @input=${(/** @type {Event} */ event) => enter({ text: value(event), unit })}>
-    ${units.length > 1 ? html`
+    ${
+      units.length > 1
+        ? html`
       <select name="${name}-unit" aria-label=${say('rules.unit', { rule: ruleLabel(name) })}
           @input=${(/** @type {Event} */ event) => enter({ text, unit: /** @type {Unit} */ (value(event)) })}>
-        ${units.map((each) => html`
-          <option value=${each} .selected=${each === unit}>${unitName(each, amount)}</option>`)}</select>`
-      : unit ? html`<span id="unit-${name}">${unitName(unit, amount)}</span>` : nothing}`;
+        ${units.map(
+          (each) => html`
+          <option value=${each} .selected=${each === unit}>${unitName(each, amount)}</option>`,
+        )}</select>`
+        : unit
+          ? html`<span id="unit-${name}">${unitName(unit, amount)}</span>`
+          : nothing
+    }`;
 }
 
 /**

@@ -12,14 +12,17 @@ import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from
 
 /** @param {(scope: Scope) => unknown} turnTo */
 export function scopeChips(turnTo) {
-  const scopes = knownScopes({ branch: desk.branch }, draft.scope, ...desk.branches.length > 1 ? [{}] : [])
+  const scopes = knownScopes({ branch: desk.branch }, draft.scope, ...(desk.branches.length > 1 ? [{}] : []))
     .filter((each) => (each.branch ? each.branch === desk.branch : worksEverywhere()))
     .sort((one, other) => byName(keyOf(one), keyOf(other)));
   return html`
     <div class="rule-scopes" role="group" aria-label=${say('rules.scopes')}>
-      ${scopes.map((each) => html`
-        <button class="chip" aria-pressed=${isSameScope(each, draft.scope)} @click=${() => turnTo(each)}>${
-          scopeName(each)}${changedFields(each).length ? unsavedMark() : nothing}</button>`)}
+      ${scopes.map(
+        (each) => html`
+        <button class="chip" aria-pressed=${isSameScope(each, draft.scope)} @click=${() => turnTo(each)}>${scopeName(
+          each,
+        )}${changedFields(each).length ? unsavedMark() : nothing}</button>`,
+      )}
       <button class="chip add-scope" @click=${() => addScope(turnTo)}>+ ${say('rules.add-scope')}</button></div>`;
 }
 
@@ -34,8 +37,17 @@ function addScope(turnTo) {
     ...areaChoices().map((each) => ({ id: `#${each.id}`, text: each.text, branch, area: each.id })),
   ];
   const current = places.find((each) => each.branch === draft.scope.branch && each.area === draft.scope.area);
-  const groups = [...new Set(knownScopes().map((each) => each.group ?? '').filter(Boolean))];
-  open(() => form(say('rules.add-scope'), html`
+  const groups = [
+    ...new Set(
+      knownScopes()
+        .map((each) => each.group ?? '')
+        .filter(Boolean),
+    ),
+  ];
+  open(() =>
+    form(
+      say('rules.add-scope'),
+      html`
     <p>${say('rules.exception-how')}</p>
     ${select(say('staff.place'), 'place', places, current?.id)}
     <label class="field">${say('staff.group')}
@@ -43,16 +55,19 @@ function addScope(turnTo) {
     <datalist id="groups">${groups.map((each) => html`<option value=${each}></option>`)}</datalist>
     ${dayFields()}
     <p class="small">${say('rules.days-how')}</p>
-    ${weekdayBoxes()}`, {
-    text: say('rules.continue'),
-    send: async ({ place, ...rest }) => {
-      if (rest.first_day || rest.last_day) {
-        checkDays(rest);
-      }
-      close();
-      await turnTo({ ...places.find((each) => each.id === place), ...rest, weekdays: ticked(rest) });
-    },
-  }));
+    ${weekdayBoxes()}`,
+      {
+        text: say('rules.continue'),
+        send: async ({ place, ...rest }) => {
+          if (rest.first_day || rest.last_day) {
+            checkDays(rest);
+          }
+          close();
+          await turnTo({ ...places.find((each) => each.id === place), ...rest, weekdays: ticked(rest) });
+        },
+      },
+    ),
+  );
 }
 
 export const dayFields = (prefix = '') => html`

@@ -77,18 +77,26 @@ function editor() {
           <button type="button" @click=${() => choosePreset(turnTo)}>${say('rules.presets')}</button></div>
         ${ruleList()}
         ${draft.scope.first_day || !isEmpty(edited()) || edited().explanation ? scopeDetails() : nothing}
-        ${changes ? html`
-          <button type="button" class="main rule-jump" @click=${toStatus}>${say('rules.review')}</button>` : nothing}
+        ${
+          changes
+            ? html`
+          <button type="button" class="main rule-jump" @click=${toStatus}>${say('rules.review')}</button>`
+            : nothing
+        }
       </div>
       <div class="rule-side">
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
           ${changedScopes()}
           <div aria-live="polite">${changes ? effect() : nothing}</div>
           <p class="small">${say('rules.who-is-exempt')}</p>
-          ${changes ? html`
+          ${
+            changes
+              ? html`
             ${field(say('rules.reason'), 'reason')}
             <div class="rule-tools"><button class="main">${say('staff.save')}</button>
-              <button type="button" @click=${discard}>${say('rules.discard')}</button></div>` : nothing}</section>
+              <button type="button" @click=${discard}>${say('rules.discard')}</button></div>`
+              : nothing
+          }</section>
         <section class="card student-text" tabindex="0" aria-labelledby="student-text">
           <h2 id="student-text">${say('rules.student-text')}</h2>${studentText()}</section></div>
     </form>`;
@@ -98,17 +106,28 @@ const toStatus = () => document.getElementById('rule-status')?.focus();
 
 const scopeDetails = () => html`
   <section class="card columns rule-details">
-    ${draft.scope.first_day ? html`<div class="pair">
-      ${textField('staff.first-day', 'first_day')}${textField('staff.last-day', 'last_day')}</div>` : nothing}
+    ${
+      draft.scope.first_day
+        ? html`<div class="pair">
+      ${textField('staff.first-day', 'first_day')}${textField('staff.last-day', 'last_day')}</div>`
+        : nothing
+    }
     ${textField('staff.explanation', 'explanation')}
-    ${isEmpty(edited()) ? nothing : html`
-      <p><button type="button" class="rule-link" @click=${removeAll}>${say('rules.remove-all')}</button></p>`}
+    ${
+      isEmpty(edited())
+        ? nothing
+        : html`
+      <p><button type="button" class="rule-link" @click=${removeAll}>${say('rules.remove-all')}</button></p>`
+    }
   </section>`;
 
 /** @param {import('../../words.js').Text} label @param {'first_day' | 'last_day' | 'explanation'} name */
 function textField(label, name) {
   const isDate = name !== 'explanation';
-  const changed = (/** @type {Event} */ event) => { edit(name, value(event)); show(); };
+  const changed = (/** @type {Event} */ event) => {
+    edit(name, value(event));
+    show();
+  };
   // Assigning a date input's value would interrupt typing, so it is assigned only if it differs.
   const text = edited()[name] ?? '';
   const current = /** @type {HTMLInputElement | null} */ (document.getElementById(`rule-${name}`));
@@ -129,30 +148,39 @@ function removeAll() {
 }
 
 /** Lists the scopes that "Save" will change, unless that is only the selected one. */
-const changedScopes = () => (unsaved().every((each) => isSameScope(each.scope, draft.scope)) ? nothing : html`
-  <ul class="changed-scopes">${unsaved().map(({ scope, title }) => html`
+const changedScopes = () =>
+  unsaved().every((each) => isSameScope(each.scope, draft.scope))
+    ? nothing
+    : html`
+  <ul class="changed-scopes">${unsaved().map(
+    ({ scope, title }) => html`
     <li><button type="button" class="rule-link" @click=${() => visit(scope)}>${title}</button>
-      ${changedFields(scope).length}</li>`)}</ul>`);
+      ${changedFields(scope).length}</li>`,
+  )}</ul>`;
 
 /** @param {Scope} scope */
-const visit = (scope) => attempt(async () => {
-  if (scope.branch && scope.branch !== desk.branch) {
-    await choose(scope.branch);
-    refreshAttention();
-  }
-  await turnTo(scope);
-  toStatus();
-});
+const visit = (scope) =>
+  attempt(async () => {
+    if (scope.branch && scope.branch !== desk.branch) {
+      await choose(scope.branch);
+      refreshAttention();
+    }
+    await turnTo(scope);
+    toStatus();
+  });
 
 /** @param {SubmitEvent} event */
 function save(event) {
   const { reason } = fields(event);
-  return unsaved().length && attempt(async () => {
-    await saveChanges(reason);
-    toStatus();
-    refreshSteps();
-    await Promise.all([turnTo(draft.scope), refreshAttention()]);
-  }, say('staff.said-rules'));
+  return (
+    unsaved().length
+    && attempt(async () => {
+      await saveChanges(reason);
+      toStatus();
+      refreshSteps();
+      await Promise.all([turnTo(draft.scope), refreshAttention()]);
+    }, say('staff.said-rules'))
+  );
 }
 
 function discard() {

@@ -41,7 +41,10 @@ export const terms = {
 
 /** @param {Fields} saved */
 function editor(saved) {
-  const { version, draft: { text, url, ...translations } } = state;
+  const {
+    version,
+    draft: { text, url, ...translations },
+  } = state;
   const isEmpty = !(text + url).trim();
   const isEdited = Object.entries(state.draft).some(([name, each]) => each !== saved[name]);
   return html`
@@ -53,17 +56,23 @@ function editor(saved) {
       <details>
         <summary>${say('field.terms_translations')} (${Object.values(translations).filter(Boolean).length})</summary>
         <p class="small">${say('staff.terms-translations-how')}</p>
-        ${Object.entries(translations).map(([tag, each]) => html`
+        ${Object.entries(translations).map(
+          ([tag, each]) => html`
           <label class="field"><span lang=${tag}>${languageName(tag)}</span>
             <textarea name=${tag} lang=${tag} rows="6" dir="auto" maxlength=${textCharactersMax} .value=${each}
-              ></textarea></label>`)}
+              ></textarea></label>`,
+        )}
       </details>
       <div class="row">
         <button class="main" ?disabled=${isEmpty || !isEdited} @click=${publish}>
           ${say(version ? 'staff.terms-publish-new' : 'staff.terms-publish')}</button>
-        ${version ? html`
+        ${
+          version
+            ? html`
           <button ?disabled=${isEmpty || !isEdited} @click=${correct}>${say('staff.terms-correct')}</button>
-          <button class="quiet" @click=${remove}>${say('staff.terms-remove')}</button>` : nothing}
+          <button class="quiet" @click=${remove}>${say('staff.terms-remove')}</button>`
+            : nothing
+        }
       </div>
       ${version ? html`<p class="small">${say('staff.terms-choice')}</p>` : nothing}
     </section>`;
@@ -76,12 +85,16 @@ function typed(event) {
 }
 
 /** @param {object} body */
-const save = (body) => ask('/v1/terms:set', { verb: 'POST', body }).then((saved) => {
-  state.draft = {};
-  use(saved);
-}, (error) => {
-  throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
-});
+const save = (body) =>
+  ask('/v1/terms:set', { verb: 'POST', body }).then(
+    (saved) => {
+      state.draft = {};
+      use(saved);
+    },
+    (error) => {
+      throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
+    },
+  );
 
 /** @param {boolean} correction */
 async function saveDraft(correction) {
@@ -97,24 +110,37 @@ async function saveDraft(correction) {
 
 /** Publishes the draft. Asks first if the terms have changed but a translation hasn't, because it may be outdated. */
 function publish() {
-  const { saved = {}, draft: { text, url, ...translations } } = state;
+  const {
+    saved = {},
+    draft: { text, url, ...translations },
+  } = state;
   const unchanged = Object.keys(translations).filter((tag) => saved[tag] && saved[tag] === translations[tag]);
   if (!unchanged.length || (text === saved.text && url === saved.url)) {
     return attempt(() => saveDraft(false), say('staff.terms-published'));
   }
   document.querySelector('.terms-editor details')?.setAttribute('open', '');
   const question = say('staff.terms-unchanged', { languages: unchanged.map(languageName).join(', ') });
-  return open(() => form(say('staff.terms-publish-new'), html`<p>${question}</p>`, {
-    text: say('staff.terms-publish-anyway'),
-    said: say('staff.terms-published'),
-    send: () => saveDraft(false).then(close),
-  }, html`<button type="button" @click=${close}>${say('staff.terms-edit-translations')}</button>`));
+  return open(() =>
+    form(
+      say('staff.terms-publish-new'),
+      html`<p>${question}</p>`,
+      {
+        text: say('staff.terms-publish-anyway'),
+        said: say('staff.terms-published'),
+        send: () => saveDraft(false).then(close),
+      },
+      html`<button type="button" @click=${close}>${say('staff.terms-edit-translations')}</button>`,
+    ),
+  );
 }
 
 const correct = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
 
-const remove = () => open(() => form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
-  text: say('staff.terms-remove'),
-  said: say('staff.terms-removed'),
-  send: () => save({}).then(close),
-}));
+const remove = () =>
+  open(() =>
+    form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
+      text: say('staff.terms-remove'),
+      said: say('staff.terms-removed'),
+      send: () => save({}).then(close),
+    }),
+  );

@@ -62,8 +62,10 @@ function languageCard() {
     <section class="card">
       <label class="field">${say('staff.language')}
         <select name="language" @change=${(/** @type {Event} */ event) => look(() => read(value(event)))}>
-          ${Object.entries(state.languages).map(([tag, name]) => html`
-            <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`)}</select></label>
+          ${Object.entries(state.languages).map(
+            ([tag, name]) => html`
+            <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`,
+          )}</select></label>
       ${missing ? html`<p class="coverage">${count('texts.missing', missing, { total })}</p>` : nothing}
       <div class="row">
         <button @click=${download}>${say('texts.download')}</button>
@@ -85,8 +87,9 @@ function paragraphCard() {
 function found() {
   const words = plain(state.query).split(/\s+/).filter(Boolean);
   const matches = (/** @type {Entry} */ entry) => {
-    const all = plain([entry.key, entry.english, ...entry.forms.flatMap((each) => [each.default_text, each.own_text])]
-      .join(' '));
+    const all = plain(
+      [entry.key, entry.english, ...entry.forms.flatMap((each) => [each.default_text, each.own_text])].join(' '),
+    );
     return words.every((word) => all.includes(word));
   };
   const length = (/** @type {Entry} */ entry) => (words.length ? wording(entry.forms[0]).length : 0);
@@ -103,11 +106,21 @@ function searchCard() {
     <section class="card">
       <label class="field">${say('texts.search')}
         <input type="search" name="query" autocomplete="off" .value=${state.query}
-          @input=${(/** @type {Event} */ event) => { state.query = value(event); show(); }}></label>
-      ${state.texts.some((each) => each.untranslated) ? html`
+          @input=${(/** @type {Event} */ event) => {
+            state.query = value(event);
+            show();
+          }}></label>
+      ${
+        state.texts.some((each) => each.untranslated)
+          ? html`
         <label class="box"><input type="checkbox" .checked=${state.showsUntranslated}
-          @change=${() => { state.showsUntranslated = !state.showsUntranslated; show(); }}>
-          ${say('texts.only-untranslated')}</label>` : nothing}
+          @change=${() => {
+            state.showsUntranslated = !state.showsUntranslated;
+            show();
+          }}>
+          ${say('texts.only-untranslated')}</label>`
+          : nothing
+      }
       <p class="small" role="status">${count(isSearch ? 'texts.found' : 'texts.own', all.length)}</p>
       ${all.length ? html`<ul>${all.slice(0, shownMax).map(row)}</ul>` : nothing}
       ${all.length > shownMax ? html`<p class="small">${say('texts.more', { shown: shownMax })}</p>` : nothing}
@@ -128,8 +141,9 @@ function label(entry, each) {
     return say('texts.text');
   }
   const rules = new Intl.PluralRules(state.language);
-  const numbers = [...Array(200).keys(), 1_000_000, 1.5]
-    .filter((number) => each.key === `${entry.key}_${rules.select(number)}`);
+  const numbers = [...Array(200).keys(), 1_000_000, 1.5].filter(
+    (number) => each.key === `${entry.key}_${rules.select(number)}`,
+  );
   return say('texts.text-for', { numbers: numbers.slice(0, 3).join(', ') + (numbers.length > 3 ? ', …' : '') });
 }
 
@@ -137,64 +151,82 @@ function label(entry, each) {
 function edit(entry) {
   const usual = entry.forms[entry.forms.length - 1].default_text;
   const save = (/** @type {Record<string, string>} */ texts) => change(path(), 'PATCH', { texts });
-  open(() => form(say(entry.key === paragraphKey ? 'texts.paragraph' : 'texts.edit'), html`
+  open(() =>
+    form(
+      say(entry.key === paragraphKey ? 'texts.paragraph' : 'texts.edit'),
+      html`
     ${entry.problem ? html`<p>${say('texts.unused-why', { problem: entry.problem })}</p>` : nothing}
-    ${entry.forms.map((each, at) => html`
+    ${entry.forms.map(
+      (each, at) => html`
       <label class="field">${label(entry, each)}
         <textarea name=${each.key} rows="3" lang=${state.language} dir="auto" maxlength=${textCharsMax}
-          ?autofocus=${!at} .value=${wording(each)}></textarea></label>`)}
+          ?autofocus=${!at} .value=${wording(each)}></textarea></label>`,
+    )}
     ${usual ? html`<p class="small original">${say('texts.default', { text: usual })}</p>` : nothing}
     ${usual.includes('{{') ? html`<p class="small">${say('texts.placeholders')}</p>` : nothing}`,
-  { text: say('staff.save'), send: save, said: say('texts.saved') },
-  isOwn(entry) ? html`
+      { text: say('staff.save'), send: save, said: say('texts.saved') },
+      isOwn(entry)
+        ? html`
     <button type="button" @click=${() => attempt(() => save({ [entry.key]: '' }), say('texts.saved'))}>
-      ${say('texts.reset')}</button>` : undefined));
+      ${say('texts.reset')}</button>`
+        : undefined,
+    ),
+  );
 }
 
-const download = () => attempt(async () => {
-  const { content } = await ask(`${path()}/file`);
-  const bytes = Uint8Array.from(atob(content), (each) => each.charCodeAt(0));
-  saveFile(`${state.language}.json`, new Blob([bytes], { type: 'application/json' }));
-});
+const download = () =>
+  attempt(async () => {
+    const { content } = await ask(`${path()}/file`);
+    const bytes = Uint8Array.from(atob(content), (each) => each.charCodeAt(0));
+    saveFile(`${state.language}.json`, new Blob([bytes], { type: 'application/json' }));
+  });
 
 /** @param {string} tag empty for a new language */
 function upload(tag) {
-  open(() => form(say(tag ? 'texts.upload' : 'texts.add'), html`
+  open(() =>
+    form(
+      say(tag ? 'texts.upload' : 'texts.add'),
+      html`
     <p>${tag ? say('texts.upload-how', { language: state.languages[tag] }) : say('texts.add-how')}</p>
     ${tag ? nothing : field(say('texts.tag'), 'tag', '', { isNeeded: true, max: 35 })}
     <label class="field">${say('texts.file')}
-      <input type="file" accept=".json,application/json" required></label>`, {
-    text: say('staff.save'),
-    said: say('texts.saved'),
-    send: async (values) => {
-      const typed = values.tag?.replace(/_/g, '-').toLowerCase();
-      if (Object.keys(state.languages).some((each) => each.toLowerCase() === typed)) {
-        throw new Problem(400, { detail: say('texts.exists') });
-      }
-      const input = /** @type {HTMLInputElement} */ (document.querySelector('dialog [type=file]'));
-      const file = /** @type {FileList} */ (input.files)[0];
-      input.value = ''; // a browser can't read a chosen file again after it has been corrected
-      if (file.size > fileBytesMax) {
-        throw new Problem(400, { detail: say('texts.too-large', { max: fileBytesMax / 1_000 }) });
-      }
-      await change(`${path(tag || values.tag)}/file`, 'POST', { content: await inBase64(file) });
-      Object.assign(state, { query: '', showsUntranslated: false });
-    },
-  }));
+      <input type="file" accept=".json,application/json" required></label>`,
+      {
+        text: say('staff.save'),
+        said: say('texts.saved'),
+        send: async (values) => {
+          const typed = values.tag?.replace(/_/g, '-').toLowerCase();
+          if (Object.keys(state.languages).some((each) => each.toLowerCase() === typed)) {
+            throw new Problem(400, { detail: say('texts.exists') });
+          }
+          const input = /** @type {HTMLInputElement} */ (document.querySelector('dialog [type=file]'));
+          const file = /** @type {FileList} */ (input.files)[0];
+          input.value = ''; // a browser can't read a chosen file again after it has been corrected
+          if (file.size > fileBytesMax) {
+            throw new Problem(400, { detail: say('texts.too-large', { max: fileBytesMax / 1_000 }) });
+          }
+          await change(`${path(tag || values.tag)}/file`, 'POST', { content: await inBase64(file) });
+          Object.assign(state, { query: '', showsUntranslated: false });
+        },
+      },
+    ),
+  );
 }
 
 const removal = () => say(state.bundled ? 'texts.reset-all' : 'texts.remove');
 
 function remove() {
-  open(() => form(removal(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
-    text: removal(),
-    said: say('texts.saved'),
-    send: async () => {
-      await ask(path(), { verb: 'DELETE' });
-      await read(state.bundled ? state.language : 'en');
-      close();
-    },
-  }));
+  open(() =>
+    form(removal(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
+      text: removal(),
+      said: say('texts.saved'),
+      send: async () => {
+        await ask(path(), { verb: 'DELETE' });
+        await read(state.bundled ? state.language : 'en');
+        close();
+      },
+    }),
+  );
 }
 
 /**
@@ -203,7 +235,8 @@ function remove() {
  */
 async function change(to, verb, body) {
   const changed = await ask(to, { verb, body }).catch((error) => {
-    throw error.reason === 'BAD_VALUE' ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
+    throw error.reason === 'BAD_VALUE'
+      ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
       : error;
   });
   await read(changed.language);

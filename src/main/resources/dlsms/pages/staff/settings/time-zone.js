@@ -76,21 +76,30 @@ export async function setUpNewBranches(zone) {
   }
 }
 
-export const zoneNotice = () => (desk.lacksZone ? html`
+export const zoneNotice = () =>
+  desk.lacksZone
+    ? html`
   <div class="warning row no-zone no-print"><span class="grow">${say('zone.missing')}</span>
-    <button @click=${editZone}>${say('zone.set')}</button></div>` : nothing);
+    <button @click=${editZone}>${say('zone.set')}</button></div>`
+    : nothing;
 
 function editZone() {
   const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
-  open(() => form(say('zone.set'), html`
-    <p>${say('zone.effect')}</p>${zoneField(browserZone())}${change.view()}${cancelBox()}`, {
-    text: say('staff.save'),
-    said: say('zone.saved'),
-    send: async (values) => {
-      const body = withZone(await allHours(), desk.branch, values.time_zone);
-      await change.send({ ...body, cancel_reservations: Boolean(values.cancel_reservations) });
-      await choose(desk.branch);
-      close();
-    },
-  }));
+  open(() =>
+    form(
+      say('zone.set'),
+      html`
+    <p>${say('zone.effect')}</p>${zoneField(browserZone())}${change.view()}${cancelBox()}`,
+      {
+        text: say('staff.save'),
+        said: say('zone.saved'),
+        send: async (values) => {
+          const body = withZone(await allHours(), desk.branch, values.time_zone);
+          await change.send({ ...body, cancel_reservations: Boolean(values.cancel_reservations) });
+          await choose(desk.branch);
+          close();
+        },
+      },
+    ),
+  );
 }

@@ -29,8 +29,9 @@ export function editWeek(place, set, wider, done) {
    * The opening periods of each weekday.
    * @type {Span[][]}
    */
-  const week = weekdays.map((day) => (set?.week ?? [])
-    .filter((each) => each.days?.some((one) => one === day)).map(span));
+  const week = weekdays.map((day) =>
+    (set?.week ?? []).filter((each) => each.days?.some((one) => one === day)).map(span),
+  );
   /**
    * Whether an empty week means "closed" or "inherited". Staff must choose explicitly, to prevent accidental closing or
    * opening.
@@ -39,38 +40,57 @@ export function editWeek(place, set, wider, done) {
   const isEmpty = () => week.every((spans) => !spans.length);
   /** Returns a new opening period. A day's first period is copied from the previous day; later periods start empty. */
   const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
-    (spans.length ? { opens: '', closes: '' } : { ...week[Math.max(day - 1, 0)][0] ?? usual });
+    spans.length ? { opens: '', closes: '' } : { ...(week[Math.max(day - 1, 0)][0] ?? usual) };
   const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`
     <tr><th scope="row">${weekdayName(day)}</th><td>${spanFields(spans, weekdayName(day))}
-      ${spans.length ? nothing : html`
-        <span class="small">${isEmpty() && without !== 'closed' ? '–' : say('staff.closed')}</span>`}</td>
+      ${
+        spans.length
+          ? nothing
+          : html`
+        <span class="small">${isEmpty() && without !== 'closed' ? '–' : say('staff.closed')}</span>`
+      }</td>
       <td>${addButton(weekdayName(day), () => spans.push(next(spans, day)))}</td></tr>`;
   const choice = (/** @type {string} */ id, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="without" value=${id} required .checked=${without === id}
-      @change=${() => { without = id; show(); }}> ${text}</label>`;
+      @change=${() => {
+        without = id;
+        show();
+      }}> ${text}</label>`;
   const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
-  open(() => form(say('staff.usual-week'), html`
+  open(() =>
+    form(
+      say('staff.usual-week'),
+      html`
     <table class="week-form"><tbody>${week.map(row)}</tbody></table>
-    ${isEmpty() ? html`<fieldset><legend>${say('staff.no-times')}</legend>
-      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', wider)}</fieldset>` : nothing}
+    ${
+      isEmpty()
+        ? html`<fieldset><legend>${say('staff.no-times')}</legend>
+      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', wider)}</fieldset>`
+        : nothing
+    }
     <div><button type="button" @click=${() => {
       week.slice(1, 5).forEach((spans) => spans.splice(0, spans.length, ...week[0].map((each) => ({ ...each }))));
       show();
     }}>${say('staff.like-monday')}</button></div>
     ${zoneField(place.time_zone, { inherited: zoneNow() })}
-    ${set === proposedWeek && !desk.refusal ? nothing : reason()}${change.view()}${cancelBox()}`, {
-    text: say('staff.save'),
-    said: say('staff.said-hours'),
-    send: async (values) => {
-      const body = {
-        ...place, time_zone: values.time_zone, reason: values.reason,
-        cancel_reservations: Boolean(values.cancel_reservations),
-        closed_all_week: isEmpty() && without === 'closed',
-        week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
-      };
-      await change.send(body);
-      await done();
-      close();
-    },
-  }));
+    ${set === proposedWeek && !desk.refusal ? nothing : reason()}${change.view()}${cancelBox()}`,
+      {
+        text: say('staff.save'),
+        said: say('staff.said-hours'),
+        send: async (values) => {
+          const body = {
+            ...place,
+            time_zone: values.time_zone,
+            reason: values.reason,
+            cancel_reservations: Boolean(values.cancel_reservations),
+            closed_all_week: isEmpty() && without === 'closed',
+            week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
+          };
+          await change.send(body);
+          await done();
+          close();
+        },
+      },
+    ),
+  );
 }

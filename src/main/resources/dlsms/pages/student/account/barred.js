@@ -11,10 +11,13 @@ import { items } from '../reservations/slots.js';
  * @param {(place: {branch?: string, area?: string}) => boolean} isOfInterest selects the local suspensions
  */
 export function suspensions(isOfInterest = () => true) {
-  const sentences = currentSuspensions(page.user ?? {}).filter((each) => !each.branch || isOfInterest(each))
-    .map(({ branch, area, end_time: end }) => (branch
-      ? say('me.paused-here', { place: area || branch, day: day(time(end)) })
-      : say('me.paused', { day: day(time(end)), time: clock(time(end)) })));
+  const sentences = currentSuspensions(page.user ?? {})
+    .filter((each) => !each.branch || isOfInterest(each))
+    .map(({ branch, area, end_time: end }) =>
+      branch
+        ? say('me.paused-here', { place: area || branch, day: day(time(end)) })
+        : say('me.paused', { day: day(time(end)), time: clock(time(end)) }),
+    );
   return page.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
 }
 
@@ -25,9 +28,15 @@ export function suspensions(isOfInterest = () => true) {
 export function whyExcluded({ groups_only: only, groups_excluded: excluded }) {
   const { role, blocked, group = '' } = page.user ?? {};
   const lists = (/** @type {string | undefined} */ groups) => items(groups).map(plain).includes(plain(group));
-  return role !== 'STUDENT' ? undefined : blocked ? say('me.blocked')
-    : only && !lists(only) ? say('rule.groups-only', { groups: only })
-      : lists(excluded) ? say('rule.group-excluded', { group }) : undefined;
+  return role !== 'STUDENT'
+    ? undefined
+    : blocked
+      ? say('me.blocked')
+      : only && !lists(only)
+        ? say('rule.groups-only', { groups: only })
+        : lists(excluded)
+          ? say('rule.group-excluded', { group })
+          : undefined;
 }
 
 /**
@@ -39,6 +48,9 @@ export function reasonCannotReserve(rules) {
     branch === page.branch && (!area || area === page.area);
   const most = rules.open_reservations_max;
   const isFull = most && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= most;
-  return page.user?.role !== 'STUDENT' ? undefined : whyExcluded(rules) ?? suspensions(isHere)[0]
-    ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: most }) : undefined);
+  return page.user?.role !== 'STUDENT'
+    ? undefined
+    : (whyExcluded(rules)
+        ?? suspensions(isHere)[0]
+        ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: most }) : undefined));
 }

@@ -19,14 +19,19 @@ const readPeriods = reader(async () => {
   const { branch, area } = page;
   const group = page.user?.group ?? '';
   const later = (await allRules())
-    .filter((each) => (each.branch || branch) === branch && (each.area || area) === area
-      && (each.group || group) === group)
+    .filter(
+      (each) => (each.branch || branch) === branch && (each.area || area) === area && (each.group || group) === group,
+    )
     .map((each) => ({ day: each.first_day ?? '', weekdays: each.weekdays ?? [] }))
-    .filter(({ day }) => day > date(libraryNow())).sort((one, other) => one.day.localeCompare(other.day));
+    .filter(({ day }) => day > date(libraryNow()))
+    .sort((one, other) => one.day.localeCompare(other.day));
   const distinct = new Map(later.map((each) => [`${each.day} ${each.weekdays}`, each]));
   const path = `/v1/branches/${encodeURIComponent(branch)}/bookingRules?area=${encodeURIComponent(area)}`;
-  return Promise.all([...distinct.values()].slice(0, periodsMax)
-    .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstOn(each.day, each.weekdays)}`) })));
+  return Promise.all(
+    [...distinct.values()]
+      .slice(0, periodsMax)
+      .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstOn(each.day, each.weekdays)}`) })),
+  );
 });
 
 /** The periods are reloaded whenever today's rules are. */
@@ -57,13 +62,16 @@ export function currentRules(group) {
     const key = JSON.stringify(rulesOn(day));
     alike.set(key, [...(alike.get(key) ?? []), day]);
   }
-  return [...alike.values()].map((days) => html`
-    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(relevant(rulesOn(days[0])), group)}`);
+  return [...alike.values()].map(
+    (days) => html`
+    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(relevant(rulesOn(days[0])), group)}`,
+  );
 }
 
 /** @param {string} group the user's group */
 export function laterRules(group) {
-  const lists = (periodsRead().value ?? [])
-    .flatMap(({ day, weekdays, rules }) => ruleLists(relevant(rules), group, day, weekdays));
+  const lists = (periodsRead().value ?? []).flatMap(({ day, weekdays, rules }) =>
+    ruleLists(relevant(rules), group, day, weekdays),
+  );
   return lists.length ? html`<h3>${say('rule.upcoming')}</h3>${lists}` : nothing;
 }

@@ -17,18 +17,20 @@ import { suspensions } from './barred.js';
 import { currentRules, laterRules, periodsRead } from './later-rules.js';
 import { termsCard, termsRead } from './terms-card.js';
 
-const signOut = () => attempt(async () => {
-  await leavePhone().catch(() => {}); // sign out even if this fails
-  await ask('/v1/sessions/current', { verb: 'DELETE' });
-  signedOut();
-  leaveUniversity();
-});
+const signOut = () =>
+  attempt(async () => {
+    await leavePhone().catch(() => {}); // sign out even if this fails
+    await ask('/v1/sessions/current', { verb: 'DELETE' });
+    signedOut();
+    leaveUniversity();
+  });
 
-const signOutEverywhere = () => attempt(async () => {
-  await ask('/v1/users/me:signOut', { verb: 'POST', body: {} });
-  signedOut();
-  leaveUniversity();
-});
+const signOutEverywhere = () =>
+  attempt(async () => {
+    await ask('/v1/users/me:signOut', { verb: 'POST', body: {} });
+    signedOut();
+    leaveUniversity();
+  });
 
 /** @param {SubmitEvent} event */
 function setPassword(event) {
@@ -47,27 +49,31 @@ function setPassword(event) {
     }
     // Setting a password has ended all sessions, including this one.
     const session = { student_id: page.user?.student_id, password: body.password, cookie: true };
-    await ask('/v1/sessions', { verb: 'POST', body: { ...session, stay_signed_in: staysSignedIn() || undefined } })
-      .catch((error) => {
-        error.message = `${say('me.password-set')} ${error.message}`;
-        throw error;
-      });
+    await ask('/v1/sessions', {
+      verb: 'POST',
+      body: { ...session, stay_signed_in: staysSignedIn() || undefined },
+    }).catch((error) => {
+      error.message = `${say('me.password-set')} ${error.message}`;
+      throw error;
+    });
     page.said = say('me.password-set');
     form.reset();
   });
 }
 
-const setUpSecondFactor = () => attempt(async () => {
-  if (await addSecondFactor(page.user?.student_id ?? '')) {
-    page.user = (await ask('/v1/sessions/current')).user;
-    page.said = say('me.factor-on');
-  }
-});
+const setUpSecondFactor = () =>
+  attempt(async () => {
+    if (await addSecondFactor(page.user?.student_id ?? '')) {
+      page.user = (await ask('/v1/sessions/current')).user;
+      page.said = say('me.factor-on');
+    }
+  });
 
-const removeSecondFactor = () => attempt(async () => {
-  await ask('/v1/users/me:removeSecondFactor', { verb: 'POST', body: {} });
-  signedOut();
-});
+const removeSecondFactor = () =>
+  attempt(async () => {
+    await ask('/v1/users/me:removeSecondFactor', { verb: 'POST', body: {} });
+    signedOut();
+  });
 
 /**
  * Switches the UI language, and tries to save it as the user's email language.
@@ -101,14 +107,18 @@ const readCalendar = reader(() => /** @type {Promise<{path: string}>} */ (ask('/
 /** @param {string} subject */
 function calendar(subject) {
   const read = readCalendar({ subject });
-  const renew = () => attempt(async () => {
-    read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
-    page.said = say('me.calendar-renewed');
-  });
-  return loaded(read, ({ path }) => html`
+  const renew = () =>
+    attempt(async () => {
+      read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
+      page.said = say('me.calendar-renewed');
+    });
+  return loaded(
+    read,
+    ({ path }) => html`
     <p>${say('me.calendar-how')}</p>
     ${copyable(`${location.origin}${path}?language=${language}`)}
-    <p><button @click=${renew}>${say('me.calendar-renew')}</button></p>`);
+    <p><button @click=${renew}>${say('me.calendar-renew')}</button></p>`,
+  );
 }
 
 let isLogoRequested = false;
@@ -151,8 +161,10 @@ export function meTab() {
       ${phoneCard()}
       <section class="card">
         <label>${say('me.language')}
-          <select name="language" @change=${choose}>${Object.entries(languages).map(([key, name]) => html`
-            <option value=${key} lang=${key} ?selected=${key === language}>${name}</option>`)}</select></label>
+          <select name="language" @change=${choose}>${Object.entries(languages).map(
+            ([key, name]) => html`
+            <option value=${key} lang=${key} ?selected=${key === language}>${name}</option>`,
+          )}</select></label>
       </section>
       <details class="card">
         <summary>${say('me.change-password')}</summary>
@@ -167,13 +179,17 @@ export function meTab() {
           <button class="main">${say('me.set-password')}</button>
         </form>
       </details>
-      ${hasNoPassword && !user.second_factor ? nothing : html`
+      ${
+        hasNoPassword && !user.second_factor
+          ? nothing
+          : html`
         <details class="card second-factor">
           <summary>${say('me.factor')}</summary>
           <p>${say(user.second_factor ? 'me.factor-on' : 'me.factor-off')} ${say('me.signs-out')}</p>
           <p><button @click=${user.second_factor ? removeSecondFactor : setUpSecondFactor}>
             ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button></p>
-        </details>`}
+        </details>`
+      }
       ${section('subscription', say('me.calendar'), calendar)}
       ${termsCard()}
       ${section('my-data', say('me.data'), myData)}

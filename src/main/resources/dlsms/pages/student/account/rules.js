@@ -14,18 +14,33 @@ import { isSittingOnly, items } from '../reservations/slots.js';
 
 /** The least restrictive value of each rule. A rule with this value is not shown. */
 const widest = {
-  minutes_max: 1_440, start_step_minutes: 1, ahead_days_max: 366, ahead_hours_max: 8_784, seats_at_a_time_max: 1_000,
-  open_reservations_max: 1_000, day_minutes_max: 1_500, day_reservations_max: 1_000, week_minutes_max: 10_080,
-  week_reservations_max: 1_000, month_minutes_max: 44_640, month_reservations_max: 1_000, term_minutes_max: 527_040,
-  term_reservations_max: 10_000, extensions_max: 100,
-  no_shows_max: 100, length_step_minutes: 1, people_min: 1,
+  minutes_max: 1_440,
+  start_step_minutes: 1,
+  ahead_days_max: 366,
+  ahead_hours_max: 8_784,
+  seats_at_a_time_max: 1_000,
+  open_reservations_max: 1_000,
+  day_minutes_max: 1_500,
+  day_reservations_max: 1_000,
+  week_minutes_max: 10_080,
+  week_reservations_max: 1_000,
+  month_minutes_max: 44_640,
+  month_reservations_max: 1_000,
+  term_minutes_max: 527_040,
+  term_reservations_max: 10_000,
+  extensions_max: 100,
+  no_shows_max: 100,
+  length_step_minutes: 1,
+  people_min: 1,
 };
 
 /** With this value of `check_in_late_minutes`, no seat is ever released. */
 const neverLate = 1_440;
 
 const proofs = /** @type {const} */ ({
-  network: 'rule.presence-network', code: 'rule.presence-code', desk: 'rule.presence-desk',
+  network: 'rule.presence-network',
+  code: 'rule.presence-code',
+  desk: 'rule.presence-desk',
 });
 
 /** @param {import('../../words.js').Text} text @param {number | undefined} minutes */
@@ -66,24 +81,30 @@ const ofLength = (rules) => ({
   minutes_min: lasting('rule.shortest', rules.minutes_min),
   length_step_minutes: lasting('rule.length-step', rules.length_step_minutes),
   extend_within_minutes: lasting('rule.extend-within', rules.extend_within_minutes),
-  extensions_max: rules.extensions_max === 0 ? say('rule.no-extension')
-    : counted('rule.extensions', rules.extensions_max),
+  extensions_max:
+    rules.extensions_max === 0 ? say('rule.no-extension') : counted('rule.extensions', rules.extensions_max),
   reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
 });
 
 /** @param {BookingRules} rules @returns {Sentences} */
-const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
-  ? { only_for_now: say(isSittingOnly(rules) ? 'rule.only-sitting-down' : 'rule.only-for-now') } : {
-    start_step_minutes: rules.start_step_minutes
-      && say('rule.step', { minutes: rules.start_step_minutes, count: rules.start_step_minutes }),
-    ahead_days_max: days === 0 ? say('rule.same-day')
-      : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
-    daily_draw: rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),
-    ahead_hours_max: lasting('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
-    reserve_before_minutes: lasting('rule.reserve-before', rules.reserve_before_minutes),
-    reserve_before_days: counted('rule.days-before', rules.reserve_before_days),
-    cancel_before_minutes: lasting('rule.cancel-before', rules.cancel_before_minutes),
-  });
+const ofStart = ({ ahead_days_max: days, ...rules }) =>
+  rules.only_for_now
+    ? { only_for_now: say(isSittingOnly(rules) ? 'rule.only-sitting-down' : 'rule.only-for-now') }
+    : {
+        start_step_minutes:
+          rules.start_step_minutes
+          && say('rule.step', { minutes: rules.start_step_minutes, count: rules.start_step_minutes }),
+        ahead_days_max:
+          days === 0
+            ? say('rule.same-day')
+            : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
+        daily_draw:
+          rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),
+        ahead_hours_max: lasting('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
+        reserve_before_minutes: lasting('rule.reserve-before', rules.reserve_before_minutes),
+        reserve_before_days: counted('rule.days-before', rules.reserve_before_days),
+        cancel_before_minutes: lasting('rule.cancel-before', rules.cancel_before_minutes),
+      };
 
 /** @param {BookingRules} rules @returns {Sentences} */
 function ofLimits(rules) {
@@ -105,12 +126,13 @@ function ofLimits(rules) {
     open_reservations_max: counted('rule.open', rules.open_reservations_max),
     gap_minutes: lasting('rule.gap', rules.gap_minutes),
     ...ofPeriods,
-    week_start: (rules.week_minutes_max || rules.week_reservations_max) && rules.week_start
+    week_start:
+      (rules.week_minutes_max || rules.week_reservations_max)
+      && rules.week_start
       && say('rule.week-start', { day: weekday(rules.week_start) }),
-    term_starts: (rules.term_minutes_max || rules.term_reservations_max)
-      && say('rule.term-starts', { days: terms.join(', ') }),
-    sitting_down_is_free:
-      rules.sitting_down_is_free && hasQuota && say('rule.sitting-is-free'),
+    term_starts:
+      (rules.term_minutes_max || rules.term_reservations_max) && say('rule.term-starts', { days: terms.join(', ') }),
+    sitting_down_is_free: rules.sitting_down_is_free && hasQuota && say('rule.sitting-is-free'),
     no_shows_use_quota: rules.no_shows_use_quota && hasQuota && say('rule.missed-counts'),
     limits_for_guests: rules.limits_for_guests && hasQuota && say('rule.guests-count'),
     limits_for_desk_staff: rules.limits_for_desk_staff && say('rule.desk-staff'),
@@ -120,37 +142,49 @@ function ofLimits(rules) {
 /** @param {BookingRules} rules @returns {Sentences} */
 function ofPresence(rules) {
   const proof = /** @type {import('../../words.js').Text | undefined} */ (
-    proofs[/** @type {'code'} */ (rules.presence)]);
+    proofs[/** @type {'code'} */ (rules.presence)]
+  );
   const meal = rules.meal_away_minutes;
   const hasBreaks = rules.away_minutes || meal;
   const checksIn = !rules.no_check_in && !isSittingOnly(rules); // sitting down includes the check-in
   return {
     no_check_in: rules.no_check_in && say('rule.no-check-in'),
-    check_in_early_minutes: checksIn
-      && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
-    check_in_late_minutes: checksIn
-      && rules.check_in_late_minutes !== neverLate && inMinutes('rule.late', rules.check_in_late_minutes || 15),
+    check_in_early_minutes:
+      checksIn && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
+    check_in_late_minutes:
+      checksIn
+      && rules.check_in_late_minutes !== neverLate
+      && inMinutes('rule.late', rules.check_in_late_minutes || 15),
     presence: proof && say(proof),
     away_minutes: lasting('rule.away', rules.away_minutes),
-    meal_away_minutes: meal && (rules.mealtimes
-      ? say('rule.mealtimes', { span: span(meal), ...periods(rules.mealtimes) })
-      : say('rule.meal', { span: span(meal), from: rules.meal_from ?? '00:00', until: rules.meal_until ?? '24:00' })),
+    meal_away_minutes:
+      meal
+      && (rules.mealtimes
+        ? say('rule.mealtimes', { span: span(meal), ...periods(rules.mealtimes) })
+        : say('rule.meal', { span: span(meal), from: rules.meal_from ?? '00:00', until: rules.meal_until ?? '24:00' })),
     presence_on_return: proof && hasBreaks && rules.presence_on_return && say('rule.presence-on-return'),
   };
 }
 
 /** @param {BookingRules} rules @returns {Sentences} */
-const ofNoShows = (rules) => (rules.no_shows_max ? {
-  no_shows_max: count('rule.no-shows', rules.no_shows_max,
-    { period: count('span.days', rules.no_show_days ?? 30), span: count('span.days', rules.pause_days ?? 7) }),
-  further_pause_days: rules.further_pause_days
-    && count('rule.further-pauses', Number(items(rules.further_pause_days).pop()),
-      { days: items(rules.further_pause_days).join(say('rule.then')) }),
-  late_return_counts: rules.late_return_counts && say('rule.late-return'),
-  late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
-  leaving_counts: rules.leaving_counts && say('rule.leaving'),
-  pause_only_here: rules.pause_only_here && say('rule.only-here'),
-} : {});
+const ofNoShows = (rules) =>
+  rules.no_shows_max
+    ? {
+        no_shows_max: count('rule.no-shows', rules.no_shows_max, {
+          period: count('span.days', rules.no_show_days ?? 30),
+          span: count('span.days', rules.pause_days ?? 7),
+        }),
+        further_pause_days:
+          rules.further_pause_days
+          && count('rule.further-pauses', Number(items(rules.further_pause_days).pop()), {
+            days: items(rules.further_pause_days).join(say('rule.then')),
+          }),
+        late_return_counts: rules.late_return_counts && say('rule.late-return'),
+        late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
+        leaving_counts: rules.leaving_counts && say('rule.leaving'),
+        pause_only_here: rules.pause_only_here && say('rule.only-here'),
+      }
+    : {};
 
 /** @param {BookingRules} rules @returns {Sentences} */
 const ofWaitlist = (rules) => ({
@@ -165,11 +199,14 @@ const ofWaitlist = (rules) => ({
 function origin(source) {
   const { first_day: first, last_day: last, weekdays, set_time: set, explanation } = source ?? {};
   return [
-    first && last ? say('rule.days', { first: written(first, 'numeric'), last: written(last, 'numeric') })
+    first && last
+      ? say('rule.days', { first: written(first, 'numeric'), last: written(last, 'numeric') })
       : set && say('rule.since', { day: written(date(time(set)), 'numeric') }),
     weekdays?.length && say('rule.weekdays', { days: weekdayList(weekdays) }),
     explanation && say('news.reason', { reason: explanation }),
-  ].filter(Boolean).join(' ');
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /**
@@ -180,17 +217,24 @@ function origin(source) {
  */
 function sentencesOf(all, group, evenWidest) {
   /** @type {BookingRules} */
-  const rules = Object.fromEntries(Object.entries(all)
-    .filter(([name, value]) => evenWidest || value !== widest[/** @type {keyof typeof widest} */ (name)]));
+  const rules = Object.fromEntries(
+    Object.entries(all).filter(
+      ([name, value]) => evenWidest || value !== widest[/** @type {keyof typeof widest} */ (name)],
+    ),
+  );
   return [ofPeople, ofLength, ofStart, ofLimits, ofPresence, ofNoShows, ofWaitlist]
-    .flatMap((part) => Object.entries(part(rules, group))).filter(([, each]) => each);
+    .flatMap((part) => Object.entries(part(rules, group)))
+    .filter(([, each]) => each);
 }
 
 /** Returns the sentences of the quotas that are set for the area itself. @param {BookingRules} rules */
-export const areaQuotas = (rules) => sentencesOf(rules, '')
-  .filter(([name]) => /^(day|week|month|term)_.*_max$/.test(name)
-    && rules.sources?.some(({ rule, area }) => rule === name && area))
-  .map(([, text]) => text);
+export const areaQuotas = (rules) =>
+  sentencesOf(rules, '')
+    .filter(
+      ([name]) =>
+        /^(day|week|month|term)_.*_max$/.test(name) && rules.sources?.some(({ rule, area }) => rule === name && area),
+    )
+    .map(([, text]) => text);
 
 /**
  * Renders the rules as lists, grouped by dates and reason so that each is stated only once.
@@ -201,22 +245,26 @@ export const areaQuotas = (rules) => sentencesOf(rules, '')
  */
 export function ruleLists(rules, group, from, weekdays = []) {
   const sourceOf = (/** @type {string} */ name) => rules.sources?.find((each) => each.rule === name);
-  const begin = rules.sources?.filter((each) => from && each.first_day === from
-    && String(each.weekdays ?? '') === String(weekdays)) ?? [];
+  const begin =
+    rules.sources?.filter((each) => from && each.first_day === from && String(each.weekdays ?? '') === String(weekdays))
+    ?? [];
   // A sentence can mention several rules, so a period's sentences are those that change without its rules.
-  const others = Object.fromEntries(Object.entries(rules)
-    .filter(([name]) => !begin.some((each) => each.rule === name)));
+  const others = Object.fromEntries(
+    Object.entries(rules).filter(([name]) => !begin.some((each) => each.rule === name)),
+  );
   const unchanged = from ? sentencesOf(others, group, true).map(([, each]) => each) : [];
   const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchanged.includes(each));
   /** @type {Map<string, unknown[]>} */
   const lists = new Map();
   for (const [name, sentence] of sentences) {
-    const note = origin(from ? begin.find((each) => each.rule === name) ?? begin[0] : sourceOf(name));
+    const note = origin(from ? (begin.find((each) => each.rule === name) ?? begin[0]) : sourceOf(name));
     lists.set(note, [...(lists.get(note) ?? []), sentence]);
   }
-  return [...lists].map(([note, list]) => html`
+  return [...lists].map(
+    ([note, list]) => html`
     <div class="rules">
       <ul>${list.map((each) => html`<li>${each}</li>`)}</ul>
       ${note ? html`<p class="small">${note}</p>` : nothing}
-    </div>`);
+    </div>`,
+  );
 }

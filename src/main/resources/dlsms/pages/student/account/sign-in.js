@@ -4,7 +4,14 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { brand, languageButtons, links } from '../../library.js';
 import { passwordReset } from '../../password-reset.js';
 import {
-  comeBackTo, linkForm, needsLink, newPassword, sessionBegins, signInWays, signInWith, universityLinks,
+  comeBackTo,
+  linkForm,
+  needsLink,
+  newPassword,
+  sessionBegins,
+  signInWays,
+  signInWith,
+  universityLinks,
 } from '../../session.js';
 import { say } from '../../words.js';
 import { enterWithRetries } from '../data.js';
@@ -50,14 +57,25 @@ function enterAfterSignIn() {
 
 /** @param {Way} other @param {string} text */
 const change = (other, text) => html`
-  <button class="quiet" type="button" @click=${() => { way = other; page.notice = ''; show(); }}>${text}</button>`;
+  <button class="quiet" type="button" @click=${() => {
+    way = other;
+    page.notice = '';
+    show();
+  }}>${text}</button>`;
 
 /** @param {import('../../session.js').SignInWays} here */
-const forgot = (here) => attempt(async () => {
-  reset = await passwordReset({
-    ways: here, idLabel: say('me.student-id'), attempt, enter: enterAfterSignIn, leave: () => { reset = undefined; },
+const forgot = (here) =>
+  attempt(async () => {
+    reset = await passwordReset({
+      ways: here,
+      idLabel: say('me.student-id'),
+      attempt,
+      enter: enterAfterSignIn,
+      leave: () => {
+        reset = undefined;
+      },
+    });
   });
-});
 
 /** @param {Event} event */
 function chooseToStay(event) {
@@ -66,9 +84,12 @@ function chooseToStay(event) {
 }
 
 /** @param {import('../../session.js').SignInWays} here */
-const stayBox = (here) => (here.stay_signed_in_days ? html`
+const stayBox = (here) =>
+  here.stay_signed_in_days
+    ? html`
   <label class="tick stay"><input type="checkbox" .checked=${stays} @change=${chooseToStay}>
-    <span>${say('enter.stay')} <small>${say('enter.stay-where')}</small></span></label>` : nothing);
+    <span>${say('enter.stay')} <small>${say('enter.stay-where')}</small></span></label>`
+    : nothing;
 
 /** @param {unknown} notice */
 export function signIn(notice) {
@@ -80,14 +101,24 @@ export function signIn(notice) {
     <p class="free-now">${freeInAll()}</p>
     ${notice}
     ${needsLink() ? linkForm(submit) : nothing}
-    ${here?.university ? html`
+    ${
+      here?.university
+        ? html`
       ${stayBox(here)}
       <p class="university" @click=${() => comeBackTo(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
         ${universityLinks(here, location.pathname, stays)}</p>
-      ${here.passwords && !isOther ? html`
-        <button class="quiet" @click=${() => { isOther = true; show(); }}>${say('enter.back')}</button>` : nothing}`
-      : nothing}
-    ${here?.passwords && (isOther || !here.university) ? reset?.() ?? withPassword(here) : nothing}
+      ${
+        here.passwords && !isOther
+          ? html`
+        <button class="quiet" @click=${() => {
+          isOther = true;
+          show();
+        }}>${say('enter.back')}</button>`
+          : nothing
+      }`
+        : nothing
+    }
+    ${here?.passwords && (isOther || !here.university) ? (reset?.() ?? withPassword(here)) : nothing}
     ${freeByArea()}
     ${here?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
     ${languageButtons()}
@@ -100,17 +131,29 @@ const withPassword = (here) => html`
     <form @submit=${submit}>
       <label>${say('me.student-id')}
         <input name="student_id" autocomplete="username" autocapitalize="none" required></label>
-      ${way === 'new' ? html`
-        <label>${say('enter.name')} <input name="name" autocomplete="name" required></label>` : nothing}
-      ${way === 'code' ? html`
-        <label>${say('enter.code')} <input name="code" autocomplete="one-time-code" required></label>` : nothing}
+      ${
+        way === 'new'
+          ? html`
+        <label>${say('enter.name')} <input name="name" autocomplete="name" required></label>`
+          : nothing
+      }
+      ${
+        way === 'code'
+          ? html`
+        <label>${say('enter.code')} <input name="code" autocomplete="one-time-code" required></label>`
+          : nothing
+      }
       <label>${way === 'password' ? say('enter.password') : newPassword(here).label}
         <input name="password" type="password" required minlength=${way === 'password' ? 1 : newPassword(here).min}
           autocomplete=${way === 'password' ? 'current-password' : 'new-password'}></label>
       ${here.university ? nothing : stayBox(here)}
       <button class="main wide">${say(ways[way].button)}</button>
     </form>
-    ${way === 'password' ? html`
+    ${
+      way === 'password'
+        ? html`
       <button class="quiet forgot" @click=${() => forgot(here)}>${say('enter.forgot')}</button>
       ${here.registration ? change('new', say('enter.is-new')) : nothing}
-      ${change('code', say('enter.has-code'))}` : change('password', say('enter.back'))}`;
+      ${change('code', say('enter.has-code'))}`
+        : change('password', say('enter.back'))
+    }`;

@@ -13,5 +13,6 @@ export const termsRead = () => readTerms({ version: page.visit });
 export function termsCard() {
   const terms = termsRead().value;
   return terms?.version
-    ? html`<details class="card"><summary>${title}</summary>${termsText(terms)}</details>` : nothing;
+    ? html`<details class="card"><summary>${title}</summary>${termsText(terms)}</details>`
+    : nothing;
 }

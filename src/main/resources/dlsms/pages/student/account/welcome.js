@@ -22,8 +22,12 @@ const known = {
 function keepFree() {
   if (performance.now() - known.at > freshMillis) {
     known.at = performance.now();
-    ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }))
-      .then(({ branches }) => { known.branches = branches; show(); });
+    ask('/v1/free', { token: '' })
+      .catch(() => ({ branches: [] }))
+      .then(({ branches }) => {
+        known.branches = branches;
+        show();
+      });
   }
 }
 
@@ -31,8 +35,15 @@ export function title() {
   const { desk } = page;
   if (desk !== known.desk) {
     Object.assign(known, { desk, label: '' });
-    if (desk) { // an unknown seat is reported after sign-in
-      ask(`/v1/seats/${desk}/label`, { token: '' }).then(({ label }) => { known.label = label; show(); }, () => {});
+    if (desk) {
+      // an unknown seat is reported after sign-in
+      ask(`/v1/seats/${desk}/label`, { token: '' }).then(
+        ({ label }) => {
+          known.label = label;
+          show();
+        },
+        () => {},
+      );
     }
   }
   return known.label ? say('welcome.sit', { seat: known.label }) : say('seats.title');
@@ -42,8 +53,10 @@ export function title() {
 export function freeInAll() {
   keepFree();
   const free = known.branches.reduce((sum, each) => sum + each.free, 0);
-  return !known.branches.length ? ''
-    : known.branches.some((each) => each.open) ? count('welcome.free', free)
+  return !known.branches.length
+    ? ''
+    : known.branches.some((each) => each.open)
+      ? count('welcome.free', free)
       : say('welcome.closed');
 }
 
@@ -56,7 +69,12 @@ const row = ({ name, free, seats, open }) => html`
     <b>${open && seats ? say('welcome.free-of', { free, seats }) : say('seats.closed')}</b>
     <progress max=${seats || 1} value=${free} aria-hidden="true"></progress></li>`;
 
-export const freeByArea = () => (known.branches.length ? html`
-  <section class="welcome" aria-label=${say('welcome.title')}>${inOrder(known.branches).map((branch) => html`
-    <div class="card"><h2>${branch.name}</h2><ul>${inOrder(branch.areas).map(row)}</ul></div>`)}
-  </section>` : nothing);
+export const freeByArea = () =>
+  known.branches.length
+    ? html`
+  <section class="welcome" aria-label=${say('welcome.title')}>${inOrder(known.branches).map(
+    (branch) => html`
+    <div class="card"><h2>${branch.name}</h2><ul>${inOrder(branch.areas).map(row)}</ul></div>`,
+  )}
+  </section>`
+    : nothing;

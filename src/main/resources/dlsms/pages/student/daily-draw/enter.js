@@ -29,14 +29,17 @@ const mondayToFriday = [1, 2, 3, 4, 5];
  */
 let draft = {};
 
-const readDraw = reader((path) =>
-  /** @type {Promise<import('dlsms/api').components['schemas']['DailyDraw']>} */ (ask(path, { isLocal: true })));
+const readDraw = reader(
+  (path) =>
+    /** @type {Promise<import('dlsms/api').components['schemas']['DailyDraw']>} */ (ask(path, { isLocal: true })),
+);
 
 /** Returns the read of the requested day's draw. It is repeated whenever the overview is. @param {Wish} wish */
-const drawOf = ({ from }) => readDraw({
-  subject: `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,
-  version: page.overview,
-});
+const drawOf = ({ from }) =>
+  readDraw({
+    subject: `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,
+    version: page.overview,
+  });
 
 /** Whether the server has no open draw, although the rules of the user's group suggest one. @param {Wish} wish */
 export const isOver = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).value?.state ?? '');
@@ -46,8 +49,11 @@ function title(from, drawTime) {
   const today = date(libraryNow());
   const by = deadline(drawTime);
   const values = { day: day(from), drawDay: day(by), time: clock(by) };
-  return date(by) !== today ? say('daily.title-later', values)
-    : date(from) === daysAfter(today, 1) ? say('daily.title-tomorrow', values) : say('daily.title-today', values);
+  return date(by) !== today
+    ? say('daily.title-later', values)
+    : date(from) === daysAfter(today, 1)
+      ? say('daily.title-tomorrow', values)
+      : say('daily.title-today', values);
 }
 
 /** @param {typeof draft} changes */
@@ -57,13 +63,14 @@ function change(changes) {
 }
 
 /** @param {object} body */
-const enter = (body) => act(async () => {
-  await ask('/v1/drawEntries', { verb: 'POST', body, isPersistent: true });
-  page.isAsking = false;
-  editPreference(undefined);
-  document.querySelector('.daily')?.scrollTo(0, 0);
-  return say('daily.said-entered');
-});
+const enter = (body) =>
+  act(async () => {
+    await ask('/v1/drawEntries', { verb: 'POST', body, isPersistent: true });
+    page.isAsking = false;
+    editPreference(undefined);
+    document.querySelector('.daily')?.scrollTo(0, 0);
+    return say('daily.said-entered');
+  });
 
 /**
  * @param {Wish} wish
@@ -76,8 +83,11 @@ export function drawPage(wish, area, drawTime) {
   const entry = drawEntryOn(openingDay(wish.from));
   const key = [page.user?.id, page.branch, page.visit, entry?.id].join();
   draft = draft.key === key ? draft : { key };
-  const preferences = draft.preferences ?? (entry?.branch === page.branch ? entry.preferences
-    : suggested(area.filter((each) => each.fits).map((each) => each.seat)));
+  const preferences =
+    draft.preferences
+    ?? (entry?.branch === page.branch
+      ? entry.preferences
+      : suggested(area.filter((each) => each.fits).map((each) => each.seat)));
   const weekdays = draft.weekdays ?? entry?.weekdays ?? [];
   const rules = rulesThen();
   const first = seatsOf(preferences[0]);
@@ -89,9 +99,13 @@ export function drawPage(wish, area, drawTime) {
   return html`
     <main class="daily">
       <div class="reads">
-        ${entry ? cardFor(wish.from) : html`
+        ${
+          entry
+            ? cardFor(wish.from)
+            : html`
           <section class="card about"><h2>${title(wish.from, draw?.draw_time ? time(draw.draw_time) : drawTime)}</h2>
-            <p>${say('daily.no-hurry')} ${page.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`}
+            <p>${say('daily.no-hurry')} ${page.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
+        }
         ${preferenceList(preferences, (next) => change({ preferences: next }))}
         <label class="card tick"><input type="checkbox" name="weekdays" .checked=${weekdays.length > 0}
             @change=${() => change({ weekdays: weekdays.length ? [] : mondayToFriday })}>
@@ -100,11 +114,18 @@ export function drawPage(wish, area, drawTime) {
       </div>
       <div class="dock">${timePicker(wish)}<div class="sheet">
         ${approvalHint(rules)}
-        ${whyExcluded(rules) ? html`<p class="barred">${whyExcluded(rules)}</p>`
-    : isShared ? peopleForm({ seat: undefined, rules, known }, button, send)
-    : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
-        <div class="small entries">${page.asOf ? say('offline.waits')
-    : loaded(read, ({ entries, seats }) => count('daily.entries', entries, { seats }))}</div>
+        ${
+          whyExcluded(rules)
+            ? html`<p class="barred">${whyExcluded(rules)}</p>`
+            : isShared
+              ? peopleForm({ seat: undefined, rules, known }, button, send)
+              : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`
+        }
+        <div class="small entries">${
+          page.asOf
+            ? say('offline.waits')
+            : loaded(read, ({ entries, seats }) => count('daily.entries', entries, { seats }))
+        }</div>
       </div>${refusalSlot('main')}</div>
     </main>`;
 }

@@ -25,19 +25,23 @@ let isWaiting = false;
 export function awaitResults() {
   if (!isWaiting && !page.asOf && all().some(isDue)) {
     isWaiting = true;
-    setTimeout(async () => {
-      await refreshMine().catch(() => {}); // the next render retries
-      isWaiting = false;
-      show();
-    }, reloadMillis * (1 + 2 * Math.random()));
+    setTimeout(
+      async () => {
+        await refreshMine().catch(() => {}); // the next render retries
+        isWaiting = false;
+        show();
+      },
+      reloadMillis * (1 + 2 * Math.random()),
+    );
   }
 }
 
 /** @param {Entry} entry */
-const withdraw = (entry) => act(async () => {
-  await ask(`/v1/drawEntries/${entry.id}`, { verb: 'DELETE' });
-  return say('daily.said-withdrawn');
-});
+const withdraw = (entry) =>
+  act(async () => {
+    await ask(`/v1/drawEntries/${entry.id}`, { verb: 'DELETE' });
+    return say('daily.said-withdrawn');
+  });
 
 /** @param {Entry} entry */
 function edit(entry) {
@@ -60,9 +64,12 @@ const card = (entry) => html`
       <p class="where detail">${whereIs(entry)}</p>
       <small>${isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: dueAt(entry.draw_time) })}
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
-    ${page.tab === 'mine' && !isDue(entry) ? html`
+    ${
+      page.tab === 'mine' && !isDue(entry)
+        ? html`
       <button class="edit" ?disabled=${!!page.asOf} @click=${() => edit(entry)}>${say('daily.change')}</button>`
-    : nothing}
+        : nothing
+    }
     <button class="withdraw" ?disabled=${!!page.asOf} @click=${() => withdraw(entry)}>${say('daily.withdraw')}</button>
     ${refusalSlot(`entry-${entry.id}`)}
   </section>`;

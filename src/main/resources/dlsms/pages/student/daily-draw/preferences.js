@@ -19,8 +19,10 @@ let editing;
 const anyIn = (area, features = []) => ({ branch: page.branch, area, features });
 
 /** @param {Preference} preference */
-export const seatsOf = ({ seat_id: id, area, features }) => [...(page.live?.seats.values() ?? [])].filter((seat) =>
-  (id ? seat.id === id : (!area || seat.area === area) && features.every((each) => seat.features.includes(each))));
+export const seatsOf = ({ seat_id: id, area, features }) =>
+  [...(page.live?.seats.values() ?? [])].filter((seat) =>
+    id ? seat.id === id : (!area || seat.area === area) && features.every((each) => seat.features.includes(each)),
+  );
 
 /**
  * Suggests the user's favourite or last seat, then the area with the selected features, then the whole branch.
@@ -29,8 +31,10 @@ export const seatsOf = ({ seat_id: id, area, features }) => [...(page.live?.seat
  */
 export function suggested(seats) {
   const own = seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
-  const needs = [seats.length && seats.every(isRoom) ? 'group_room' : [],
-    page.features.has('accessible') ? 'accessible' : []].flat();
+  const needs = [
+    seats.length && seats.every(isRoom) ? 'group_room' : [],
+    page.features.has('accessible') ? 'accessible' : [],
+  ].flat();
   const features = [...new Set([...page.features, ...needs])].filter((each) => each !== 'favourite');
   return [own ? { ...anyIn(own.area), seat_id: own.id } : [], anyIn(page.area, features), anyIn('', needs)].flat();
 }
@@ -39,33 +43,49 @@ export function suggested(seats) {
 function describe({ seat_id: id, branch, area, features }) {
   if (id) {
     const seat = page.live?.seats.get(id);
-    return [seat ? titleOf(seat) : say('seats.seat', called(id)),
-      isFavourite(id) ? say('daily.favourite') : areaName(area)];
+    return [
+      seat ? titleOf(seat) : say('seats.seat', called(id)),
+      isFavourite(id) ? say('daily.favourite') : areaName(area),
+    ];
   }
-  return [area ? areaName(area) : whereIs({ branch }),
-    [say('daily.any-seat'), ...features.map(featureName)].join(' · ')];
+  return [
+    area ? areaName(area) : whereIs({ branch }),
+    [say('daily.any-seat'), ...features.map(featureName)].join(' · '),
+  ];
 }
 
 /** @param {Preference} preference @param {(next: Preference) => void} replace */
 function fields({ seat_id: id, area, features }, replace) {
   const seats = seatsOf(anyIn(area));
   const toggled = (/** @type {string} */ feature) =>
-    (features.includes(feature) ? features.filter((each) => each !== feature) : [...features, feature]);
+    features.includes(feature) ? features.filter((each) => each !== feature) : [...features, feature];
   return html`
     <label>${say('seats.area')}
       <select name="area" @change=${(/** @type {Event} */ event) => replace(anyIn(value(event), features))}>
-        ${[{ id: '', name: say('daily.any-area') }, ...areas()].map((each) => html`
-          <option value=${each.id} .selected=${each.id === area}>${each.name}</option>`)}</select></label>
-    ${area ? html`<label>${say('scan.seat')}
+        ${[{ id: '', name: say('daily.any-area') }, ...areas()].map(
+          (each) => html`
+          <option value=${each.id} .selected=${each.id === area}>${each.name}</option>`,
+        )}</select></label>
+    ${
+      area
+        ? html`<label>${say('scan.seat')}
       <select name="seat"
           @change=${(/** @type {Event} */ event) => replace({ ...anyIn(area), seat_id: Number(value(event)) })}>
         <option value="0" .selected=${!id}>${say('daily.any-seat')}</option>
         ${seats.map((seat) => html`<option value=${seat.id} .selected=${seat.id === id}>${titleOf(seat)}</option>`)}
-      </select></label>` : nothing}
-    ${id ? nothing : html`<div class="lengths" role="group" aria-label=${say('seats.filters')}>
-      ${[...new Set([...featuresIn(seats), ...features])].map((each) => html`
+      </select></label>`
+        : nothing
+    }
+    ${
+      id
+        ? nothing
+        : html`<div class="lengths" role="group" aria-label=${say('seats.filters')}>
+      ${[...new Set([...featuresIn(seats), ...features])].map(
+        (each) => html`
         <button class="chip" aria-pressed=${features.includes(each)}
-          @click=${() => replace(anyIn(area, toggled(each)))}>${featureName(each)}</button>`)}</div>`}`;
+          @click=${() => replace(anyIn(area, toggled(each)))}>${featureName(each)}</button>`,
+      )}</div>`
+    }`;
 }
 
 /** @param {number | undefined} index */
@@ -89,11 +109,18 @@ function item(all, index, save) {
         <button class="quiet edit" aria-expanded=${isOpen} aria-describedby="preference-${index}"
           @click=${() => editPreference(isOpen ? undefined : index)}>
           ${isOpen ? say('seats.close') : say('daily.change')}</button></div>
-      ${isOpen ? html`${fields(all[index], replace)}
+      ${
+        isOpen
+          ? html`${fields(all[index], replace)}
         <div class="lengths">
           <button class="up" ?disabled=${!index} @click=${moveUp}>${say('daily.move-up')}</button>
-          <button class="remove" ?disabled=${all.length === 1} @click=${() => { editing = undefined; replace(); }}>
-            ${say('daily.remove')}</button></div>` : nothing}</li>`;
+          <button class="remove" ?disabled=${all.length === 1} @click=${() => {
+            editing = undefined;
+            replace();
+          }}>
+            ${say('daily.remove')}</button></div>`
+          : nothing
+      }</li>`;
 }
 
 /** @param {Preference[]} all @param {(next: Preference[]) => void} save */
@@ -107,6 +134,9 @@ export function preferenceList(all, save) {
     <section class="card preferences"><h2 class="small">${say('daily.preferences')}</h2>
       <ol>${all.map((_, index) => item(all, index, save))}</ol>
       ${widest < 0 ? html`<small>${say('daily.no-priority')}</small>` : nothing}
-      ${all.length < preferencesMax ? html`<button class="quiet add" @click=${add}>${say('daily.add')}</button>`
-    : nothing}</section>`;
+      ${
+        all.length < preferencesMax
+          ? html`<button class="quiet add" @click=${add}>${say('daily.add')}</button>`
+          : nothing
+      }</section>`;
 }

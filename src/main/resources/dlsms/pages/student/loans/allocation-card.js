@@ -60,21 +60,37 @@ function standing(allocation, own) {
     return stands(tell('open', until), !isForMyGroup(terms) && tell('not-my-group'));
   }
   if (own.leaving && own.leaving.why !== 'CANCELLED') {
-    return stands(tell('left'), tell(`left-${/** @type {'LAPSED'} */ (own.leaving.why)}`,
-      { time: momentName(own.leaving.time, zone) }), because(own.leaving.reason));
+    return stands(
+      tell('left'),
+      tell(`left-${/** @type {'LAPSED'} */ (own.leaving.why)}`, { time: momentName(own.leaving.time, zone) }),
+      because(own.leaving.reason),
+    );
   }
   if (stage === 'CANCELLED') {
-    return stands(tell('cancelled'), because(allocation.cancel_reason),
-      tell(own.status === 'ACCEPTED' ? 'cancelled-loan' : 'cancelled-ticket'));
+    return stands(
+      tell('cancelled'),
+      because(allocation.cancel_reason),
+      tell(own.status === 'ACCEPTED' ? 'cancelled-loan' : 'cancelled-ticket'),
+    );
   }
   switch (own.status) {
-    case 'APPLIED': return stands(tell('applied'), tell('applied-how', until));
-    case 'LISTED': return stands(tell('listed'), numberState(allocation));
-    case 'OFFERED': return stands(tell('offered', place), whereIs(own.place ?? {}), whichWish(own),
-      tell('offered-until', { time: deadlineName(own.answer_by_time, zone) }));
-    case 'ACCEPTED': return stands(tell('accepted', place), whichWish(own));
-    default: return stage === 'DRAWN' ? stands(tell('waiting'), ahead(own.waiting_ahead), tell('waiting-how'))
-      : stands(tell('no-place'));
+    case 'APPLIED':
+      return stands(tell('applied'), tell('applied-how', until));
+    case 'LISTED':
+      return stands(tell('listed'), numberState(allocation));
+    case 'OFFERED':
+      return stands(
+        tell('offered', place),
+        whereIs(own.place ?? {}),
+        whichWish(own),
+        tell('offered-until', { time: deadlineName(own.answer_by_time, zone) }),
+      );
+    case 'ACCEPTED':
+      return stands(tell('accepted', place), whichWish(own));
+    default:
+      return stage === 'DRAWN'
+        ? stands(tell('waiting'), ahead(own.waiting_ahead), tell('waiting-how'))
+        : stands(tell('no-place'));
   }
 }
 
@@ -105,7 +121,10 @@ function numberState({ stage, substituted, terms: { number, substitute }, time_z
  * @param {Application} own
  */
 export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept, wishes, place }) =>
-  stage === 'DRAWN' && !kept && wishes.length > 0 && wishes[0].id !== place?.id
+  stage === 'DRAWN'
+  && !kept
+  && wishes.length > 0
+  && wishes[0].id !== place?.id
   && libraryNow().toLocaleDateString('sv-SE', { timeZone }) < terms.first_day;
 
 /**
@@ -113,8 +132,9 @@ export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept, wishes,
  * @param {Application} own
  */
 const accept = (own, /** @type {boolean} */ keep) =>
-  send(`/v1/allocations/${own.allocation_id}:accept`, { place_id: own.place?.id, keep },
-    (now) => tell(own.status === 'ACCEPTED' ? 'said-kept' : 'said-accepted', { place: placeName(now.place) }));
+  send(`/v1/allocations/${own.allocation_id}:accept`, { place_id: own.place?.id, keep }, (now) =>
+    tell(own.status === 'ACCEPTED' ? 'said-kept' : 'said-accepted', { place: placeName(now.place) }),
+  );
 
 /** @param {Application} own */
 export const keepButton = (own) => html`
@@ -122,12 +142,15 @@ export const keepButton = (own) => html`
     ${tell(own.status === 'ACCEPTED' ? 'keep' : 'accept-keep', { place: placeName(own.place) })}</button>`;
 
 /** @param {Application} own @param {'withdraw' | 'leave' | 'decline'} kind */
-const leaveButton = (own, kind) => confirmed(
-  `${kind}-${own.allocation_id}-${own.place?.id ?? 0}`,
-  { text: tell(kind), question: tell(`${kind}-sure`), yes: tell(`${kind}-yes`) },
-  () => send(`/v1/allocations/${own.allocation_id}:withdraw`, {},
-    ({ status }) => tell(status === 'WITHDRAWN' ? 'said-withdrawn' : 'said-left')),
-);
+const leaveButton = (own, kind) =>
+  confirmed(
+    `${kind}-${own.allocation_id}-${own.place?.id ?? 0}`,
+    { text: tell(kind), question: tell(`${kind}-sure`), yes: tell(`${kind}-yes`) },
+    () =>
+      send(`/v1/allocations/${own.allocation_id}:withdraw`, {}, ({ status }) =>
+        tell(status === 'WITHDRAWN' ? 'said-withdrawn' : 'said-left'),
+      ),
+  );
 
 /** @param {Allocation} allocation @param {Application} [own] */
 function actions(allocation, own) {
@@ -142,34 +165,55 @@ function actions(allocation, own) {
   switch (own.status) {
     case 'APPLIED':
       return html`<button class="change" @click=${choose}>${tell('change')}</button>${leaveButton(own, 'withdraw')}`;
-    case 'LISTED': case 'WAITING': return leaveButton(own, 'leave');
-    case 'OFFERED': return html`
+    case 'LISTED':
+    case 'WAITING':
+      return leaveButton(own, 'leave');
+    case 'OFFERED':
+      return html`
       <button class="main accept" @click=${() => accept(own, false)}>
         ${tell(canMoveUp(allocation, own) ? 'accept-move' : 'accept')}</button>
       ${canMoveUp(allocation, own) ? keepButton(own) : nothing}
       ${leaveButton(own, 'decline')}`;
-    default: return nothing;
+    default:
+      return nothing;
   }
 }
 
 /** @param {Fact[]} all */
 const facts = (all) => html`
-  <dl>${all.filter(([, value]) => value).map(([name, value]) => html`
-    <dt>${tell(name)}</dt><dd data-fact=${name}>${value}</dd>`)}</dl>`;
+  <dl>${all
+    .filter(([, value]) => value)
+    .map(
+      ([name, value]) => html`
+    <dt>${tell(name)}</dt><dd data-fact=${name}>${value}</dd>`,
+    )}</dl>`;
 
 /** @param {Allocation} allocation @param {Application} own @returns {Fact[]} */
 const ticketFacts = (allocation, own) => [
   ['ticket', copyable(own.ticket)],
-  ['weight', own.status === 'APPLIED' && allocation.terms.weights.length
-    ? tell('weight-now', { weight: own.weight }) : own.weight],
-  ['rank', own.rank && tell('rank-of', { rank: figure(own.rank), count: figure(allocation.ticket_count),
-    quantity: allocation.ticket_count ?? 0 })],
-  ['wishes', html`
+  [
+    'weight',
+    own.status === 'APPLIED' && allocation.terms.weights.length
+      ? tell('weight-now', { weight: own.weight })
+      : own.weight,
+  ],
+  [
+    'rank',
+    own.rank
+      && tell('rank-of', {
+        rank: figure(own.rank),
+        count: figure(allocation.ticket_count),
+        quantity: allocation.ticket_count ?? 0,
+      }),
+  ],
+  [
+    'wishes',
+    html`
     <ol>${own.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
-      ${own.any_other ? html`<li>${tell(own.wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`],
+      ${own.any_other ? html`<li>${tell(own.wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`,
+  ],
   ['sha256', allocation.list_sha256 && copyable(allocation.list_sha256)],
-  [allocation.substituted ? 'drawn-substitute' : 'drawn-number',
-    allocation.number && copyable(allocation.number)],
+  [allocation.substituted ? 'drawn-substitute' : 'drawn-number', allocation.number && copyable(allocation.number)],
 ];
 
 /** @param {Allocation} allocation @returns {Fact[]} */
@@ -181,13 +225,20 @@ function termFacts({ terms, time_zone: zone, ...allocation }) {
     ['places', figure(allocation.place_count - allocation.out_place_ids.length)],
     ['tickets', figure(allocation.ticket_count)],
     ['deadline', allocation.stage !== 'OPEN' && deadlineName(terms.apply_until_time, zone)],
-    ['who', html`${terms.groups.join(', ') || tell('who-all')}
-      ${terms.unconfirmed_accounts ? nothing : html`<small>${tell('who-confirmed')}</small>`}`],
+    [
+      'who',
+      html`${terms.groups.join(', ') || tell('who-all')}
+      ${terms.unconfirmed_accounts ? nothing : html`<small>${tell('who-confirmed')}</small>`}`,
+    ],
     ['weights', weights ? html`${weights}<small>${tell('weights-how')}</small>` : tell('weights-none')],
     ['number', source(terms.number)],
     ['substitute', html`${source(terms.substitute)}<small>${tell('substitute-how')}</small>`],
     ['answer-time', amount(terms.answer_hours, 'hour')],
-    ['extension', terms.extension_days ? tell('extension-by', { time: amount(terms.extension_days, 'day') })
-      : tell('extension-none')],
+    [
+      'extension',
+      terms.extension_days
+        ? tell('extension-by', { time: amount(terms.extension_days, 'day') })
+        : tell('extension-none'),
+    ],
   ];
 }

@@ -12,8 +12,12 @@ import { attempt, page, show } from '../page.js';
  */
 export function showAndFocus(...selectors) {
   show();
-  requestAnimationFrame(() => selectors
-    .map((each) => /** @type {HTMLElement | null} */ (document.querySelector(each))).find(Boolean)?.focus());
+  requestAnimationFrame(() =>
+    selectors
+      .map((each) => /** @type {HTMLElement | null} */ (document.querySelector(each)))
+      .find(Boolean)
+      ?.focus(),
+  );
 }
 
 /** Renders the page and scrolls to the top, where confirmations and refusals appear. */
@@ -38,19 +42,20 @@ let asking = { id: '', visit: 0 };
  * @param {object} body
  * @param {(answer: any) => string} done returns the confirmation message
  */
-export const send = (path, body, done) => attempt(async () => {
-  try {
-    const answer = await ask(path, { verb: 'POST', body });
-    await refreshLoans();
-    page.said = lastDone = done(answer);
-  } catch (error) {
-    refreshLoans();
-    throw error;
-  } finally {
-    asking = { id: '', visit: 0 };
-    showTop();
-  }
-});
+export const send = (path, body, done) =>
+  attempt(async () => {
+    try {
+      const answer = await ask(path, { verb: 'POST', body });
+      await refreshLoans();
+      page.said = lastDone = done(answer);
+    } catch (error) {
+      refreshLoans();
+      throw error;
+    } finally {
+      asking = { id: '', visit: 0 };
+      showTop();
+    }
+  });
 
 /**
  * Renders a button that asks for confirmation before it acts.
@@ -63,10 +68,12 @@ export function confirmed(id, { text, question, yes }, act) {
     asking = { id: next, visit: page.visit };
     showAndFocus('.question .no', `[data-asks="${id}"]`);
   };
-  return asking.id === id && asking.visit === page.visit ? html`
+  return asking.id === id && asking.visit === page.visit
+    ? html`
     <div class="question" role="group" aria-labelledby="question">
       <p id="question">${question}</p>
       <button class="no" @click=${() => turn('')}>${tell('no')}</button>
       <button class="yes" @click=${act}>${yes}</button>
-    </div>` : html`<button class="final" data-asks=${id} @click=${() => turn(id)}>${text}</button>`;
+    </div>`
+    : html`<button class="final" data-asks=${id} @click=${() => turn(id)}>${text}</button>`;
 }

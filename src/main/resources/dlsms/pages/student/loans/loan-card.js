@@ -23,12 +23,20 @@ export function loanCard(loan, allocation, application) {
         <h3>${placeName(loan.place)}</h3>
         <p class="where">${whereIs(loan.place)}</p>
         <p class="days">${daysOf(loan)}</p>
-        ${loan.ended_time ? html`
-          <small>${tell('ended', { time: momentName(loan.ended_time, zone) })}</small>` : nothing}
+        ${
+          loan.ended_time
+            ? html`
+          <small>${tell('ended', { time: momentName(loan.ended_time, zone) })}</small>`
+            : nothing
+        }
       </div>
       <p class=${loan.overdue ? 'key alert' : 'key'}>${keyState(loan)}</p>
-      ${allocation && application && canMoveUp(allocation, application) ? html`
-        <p>${tell('moves-up')}</p>${keepButton(application)}` : nothing}
+      ${
+        allocation && application && canMoveUp(allocation, application)
+          ? html`
+        <p>${tell('moves-up')}</p>${keepButton(application)}`
+          : nothing
+      }
       ${loan.state !== 'OVER' || loan.extend_until_day ? extension(loan, zone) : nothing}
       ${loan.state === 'OVER' ? nothing : givingBack(loan)}
     </section>`;
@@ -40,7 +48,8 @@ function keyState(loan) {
     return tell(`key-${/** @type {'LOST'} */ (loan.key_state)}`);
   }
   const key = loan.key ? tell('key-numbered', { key: loan.key }) : tell('key-plain');
-  return loan.is_code ? tell('key-code')
+  return loan.is_code
+    ? tell('key-code')
     : tell(loan.overdue ? 'key-overdue' : 'key-out', { key, day: calendarDay(loan.last_day) });
 }
 
@@ -50,8 +59,10 @@ function extension(loan, zone) {
     return html`<small>${tell(loan.extended ? 'extended' : 'no-extension')}</small>`;
   }
   const day = calendarDay(loan.extend_until_day);
-  const extend = () => send(`/v1/loans/${loan.id}:extend`, {},
-    (longer) => tell('said-extended', { place: placeName(longer.place), day: calendarDay(longer.last_day) }));
+  const extend = () =>
+    send(`/v1/loans/${loan.id}:extend`, {}, (longer) =>
+      tell('said-extended', { place: placeName(longer.place), day: calendarDay(longer.last_day) }),
+    );
   return time(loan.extend_from_time) > libraryNow()
     ? html`<small>${tell('extend-later', { day, time: momentName(loan.extend_from_time, zone) })}</small>`
     : html`<button class="main extend" @click=${extend}>${tell('extend', { day })}</button>`;
@@ -61,9 +72,11 @@ function extension(loan, zone) {
 function givingBack(loan) {
   const place = placeName(loan.place);
   const words = { text: tell('give-back'), question: tell('give-back-sure', { place }), yes: tell('give-back-yes') };
-  return hasKey(loan) ? html`<small>${tell('give-back-at-desk')}</small>`
+  return hasKey(loan)
+    ? html`<small>${tell('give-back-at-desk')}</small>`
     : confirmed(`end-${loan.id}-${loan.place.id}`, words, () =>
-      send(`/v1/loans/${loan.id}:end`, {}, (ended) => tell('said-given-back', { place: placeName(ended.place) })));
+        send(`/v1/loans/${loan.id}:end`, {}, (ended) => tell('said-given-back', { place: placeName(ended.place) })),
+      );
 }
 
 /** @param {Loan} loan a finished loan whose key the user no longer has */

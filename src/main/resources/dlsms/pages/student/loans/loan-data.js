@@ -23,7 +23,7 @@ let latest;
 const readLoans = reader(async () => {
   const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
   const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
-  const lacksMail = allocations.length > 0 && page.tab === 'loans' && await getsNoMail();
+  const lacksMail = allocations.length > 0 && page.tab === 'loans' && (await getsNoMail());
   return /** @type {Overview} */ ({ allocations, applications, loans, lacksMail });
 });
 
@@ -36,9 +36,13 @@ async function getsNoMail() {
 /** Whether the loans need reloading. The page refreshes every minute and when the tab reappears. */
 function isOld() {
   const isRenewed = asked.refreshes !== page.refreshes;
-  return asked.user !== page.user?.id || asked.notice !== (page.told[0]?.id ?? '')
-    || (knownLoans() && !['mine', 'loans'].includes(page.tab) ? isRenewed && Date.now() - asked.at > hintMillis
-      : isRenewed || asked.visit !== page.visit);
+  return (
+    asked.user !== page.user?.id
+    || asked.notice !== (page.told[0]?.id ?? '')
+    || (knownLoans() && !['mine', 'loans'].includes(page.tab)
+      ? isRenewed && Date.now() - asked.at > hintMillis
+      : isRenewed || asked.visit !== page.visit)
+  );
 }
 
 /** Returns the read of the user's loans, and repeats it in the background if its data may be stale. */

@@ -31,15 +31,21 @@ export const isForMyGroup = ({ groups }) =>
  * @returns {Line[]}
  */
 function lines({ allocations, applications, loans }) {
-  const offers = applications.filter((each) => each.status === 'OFFERED').map((each) => {
-    const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
-    return tell('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
-  });
-  const overdue = loans.filter((each) => each.overdue && hasKey(each))
+  const offers = applications
+    .filter((each) => each.status === 'OFFERED')
+    .map((each) => {
+      const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
+      return tell('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
+    });
+  const overdue = loans
+    .filter((each) => each.overdue && hasKey(each))
     .map((each) => tell('hint-overdue', { place: placeName(each.place) }));
-  const open = allocations.filter(({ id, stage, terms }) =>
-    stage === 'OPEN' && isForMyGroup(terms) && !applications.some((each) => each.allocation_id === id));
-  const held = loans.filter((each) => each.state !== 'OVER')
+  const open = allocations.filter(
+    ({ id, stage, terms }) =>
+      stage === 'OPEN' && isForMyGroup(terms) && !applications.some((each) => each.allocation_id === id),
+  );
+  const held = loans
+    .filter((each) => each.state !== 'OVER')
     .map((each) => tell('hint-held', { place: placeName(each.place), day: calendarDay(each.last_day) }));
   return /** @type {Line[]} */ ([
     ...offers.map((text) => ({ text, kind: 'offer' })),

@@ -35,21 +35,28 @@ const draft = {
 };
 
 /** @param {Allocation} allocation @param {import('./loan-data.js').Application} [own] */
-export const chooseWishes = ({ id }, own) => attempt(async () => {
-  const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
-  if (draft.user !== page.user?.id || draft.allocation !== id) {
-    Object.assign(draft, {
-      user: page.user?.id, allocation: id, wishes: [...own?.wishes ?? []], anyOther: own?.any_other ?? false,
-      isOrdering: Boolean(own), search: '', area: '', from: 0,
-    });
-  }
-  draft.places = places.sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
-  if (page.tab === 'loans') {
-    // Add a history entry so that the back button returns to the allocations. After a reload, it already exists.
-    history[history.state?.wishesFor ? 'replaceState' : 'pushState']({ wishesFor: id }, '');
-    showTop();
-  }
-});
+export const chooseWishes = ({ id }, own) =>
+  attempt(async () => {
+    const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
+    if (draft.user !== page.user?.id || draft.allocation !== id) {
+      Object.assign(draft, {
+        user: page.user?.id,
+        allocation: id,
+        wishes: [...(own?.wishes ?? [])],
+        anyOther: own?.any_other ?? false,
+        isOrdering: Boolean(own),
+        search: '',
+        area: '',
+        from: 0,
+      });
+    }
+    draft.places = places.sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
+    if (page.tab === 'loans') {
+      // Add a history entry so that the back button returns to the allocations. After a reload, it already exists.
+      history[history.state?.wishesFor ? 'replaceState' : 'pushState']({ wishesFor: id }, '');
+      showTop();
+    }
+  });
 
 function close() {
   draft.allocation = 0;
@@ -76,9 +83,16 @@ export function wishesPage({ allocations, applications }) {
         <h1 tabindex="-1">${tell(draft.isOrdering ? 'order-title' : 'choose')}</h1>
         <small>${allocation.terms.title}</small>
       </div>
-      ${!isOpen ? html`<p class="alert" role="alert">${tell('too-late')}</p>`
-    : draft.isOrdering ? ordering(out, applications.some((each) => each.allocation_id === allocation.id))
-      : choosing(out)}
+      ${
+        !isOpen
+          ? html`<p class="alert" role="alert">${tell('too-late')}</p>`
+          : draft.isOrdering
+            ? ordering(
+                out,
+                applications.some((each) => each.allocation_id === allocation.id),
+              )
+            : choosing(out)
+      }
       <button class="quiet discard" @click=${close}>${tell('discard')}</button>
       ${isOpen && !draft.isOrdering ? nextStep() : nothing}
     </main>`;
@@ -117,8 +131,11 @@ function toggle(place) {
 /** Returns the places whose name or area contains every word of the search. */
 function found() {
   const words = plain(draft.search).split(/\s+/).filter(Boolean);
-  return draft.places.filter((place) => (!draft.area || place.area === draft.area)
-    && words.every((word) => plain(`${placeName(place)} ${place.area}`).includes(word)));
+  return draft.places.filter(
+    (place) =>
+      (!draft.area || place.area === draft.area)
+      && words.every((word) => plain(`${placeName(place)} ${place.area}`).includes(word)),
+  );
 }
 
 /** @param {'search' | 'area'} field */
@@ -139,18 +156,26 @@ function choosing(out) {
     <div class="narrow">
       <label>${tell('search')}
         <input type="search" name="place" autocomplete="off" .value=${draft.search} @input=${narrow('search')}></label>
-      ${areas.length > 1 ? html`
+      ${
+        areas.length > 1
+          ? html`
         <label>${tell('area')}
-          <select name="area" @change=${narrow('area')}>${['', ...areas].map((area) => html`
-            <option value=${area} .selected=${area === draft.area}>${area || tell('all-areas')}</option>`)}
-          </select></label>` : nothing}
+          <select name="area" @change=${narrow('area')}>${['', ...areas].map(
+            (area) => html`
+            <option value=${area} .selected=${area === draft.area}>${area || tell('all-areas')}</option>`,
+          )}
+          </select></label>`
+          : nothing
+      }
     </div>
     <p class="small found" role="status">
       ${places.length ? tell('found', { count: places.length }) : tell('not-found')}</p>
     ${places.length > shownMax ? pages(places) : nothing}
-    ${areasOf(shown).map((area) => html`
+    ${areasOf(shown).map(
+      (area) => html`
       <h2>${area}</h2>
-      <ul class="places">${shown.filter((each) => each.area === area).map((each) => placeButton(each, out))}</ul>`)}`;
+      <ul class="places">${shown.filter((each) => each.area === area).map((each) => placeButton(each, out))}</ul>`,
+    )}`;
 }
 
 /** @param {Place[]} places */
@@ -160,7 +185,8 @@ function pages(places) {
   const name = (/** @type {number} */ from) => {
     const [first, last] = [places[from], places[Math.min(from + shownMax, places.length) - 1]];
     return `${hasAreas ? `${first.area} ` : ''}${first.label} – ${last.area === first.area ? '' : `${last.area} `}${
-      last.label}`;
+      last.label
+    }`;
   };
   const turn = (/** @type {number} */ from) => {
     draft.from = starts.includes(from) ? from : draft.from;
@@ -195,8 +221,11 @@ function placeButton(place, out) {
 
 const nextStep = () => html`
   <div class="next-step">
-    <p>${draft.wishes.length < wishesMax ? tell('chosen', { count: draft.wishes.length, max: wishesMax })
-    : tell('full', { max: wishesMax, count: wishesMax })}</p>
+    <p>${
+      draft.wishes.length < wishesMax
+        ? tell('chosen', { count: draft.wishes.length, max: wishesMax })
+        : tell('full', { max: wishesMax, count: wishesMax })
+    }</p>
     <button class="main" @click=${() => step(true)}>${tell('next')}</button>
   </div>`;
 
@@ -258,8 +287,12 @@ function ordering(out, hasApplied) {
   const { wishes, anyOther } = draft;
   return html`
     <p>${tell(wishes.length ? 'order-how' : 'order-none')}</p>
-    ${wishes.length ? html`
-      <ol class="order">${wishes.map((each, at) => wishRow(each, at, out.has(each.id)))}</ol>` : nothing}
+    ${
+      wishes.length
+        ? html`
+      <ol class="order">${wishes.map((each, at) => wishRow(each, at, out.has(each.id)))}</ol>`
+        : nothing
+    }
     <button class="add" @click=${() => step(false)}>${tell('add')}</button>
     <ul class="switches"><li><label>${tell(wishes.length ? 'take-any-other' : 'take-any')}
       <input type="checkbox" role="switch" name="any_other" .checked=${anyOther} @change=${setAnyOther}></label>

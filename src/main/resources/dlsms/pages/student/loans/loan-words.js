@@ -12,7 +12,7 @@ export const tell = await loadTexts('loans');
  * @param {import('dlsms/api').components['schemas']['LoanPlace'] | undefined} place
  */
 export const placeName = (place) =>
-  (place ? tell(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '');
+  place ? tell(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '';
 
 /** @param {{first_day: string, last_day: string}} period */
 export const daysOf = (period) => `${calendarDay(period.first_day)} – ${calendarDay(period.last_day)}`;

@@ -19,14 +19,17 @@ export function loansPage() {
   const read = loansRead();
   const all = read.value;
   const isEmpty = !all?.allocations.length && !all?.loans.length;
-  return (all && wishesPage(all)) ?? html`
+  return (
+    (all && wishesPage(all))
+    ?? html`
     <main class="reads loans">
       <h1 tabindex="-1">${say('nav.loans')}</h1>
       ${asOf()}
       ${outcome() ? html`<p class="done">${outcome()}</p>` : nothing}
       ${all && read.problem && !page.asOf ? failed(read, tell('old')) : nothing}
       ${loaded(read, sections, isEmpty ? tell('none') : '')}
-    </main>`;
+    </main>`
+  );
 }
 
 /** @param {import('./loan-data.js').Overview} all */
@@ -37,15 +40,30 @@ function sections({ allocations, applications, loans, lacksMail }) {
     allocations.filter((each) => partOf(each, own(each)) === name);
   const held = loans.filter((each) => each.state !== 'OVER' || hasKey(each));
   const past = loans.filter((each) => !held.includes(each));
-  const mayGetOffer = allocations.some((each) => each.stage === 'OPEN'
-    || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)));
+  const mayGetOffer = allocations.some(
+    (each) =>
+      each.stage === 'OPEN'
+      || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)),
+  );
   return html`
     ${section('offers', part('offers').map(card))}
-    ${section('held', held.map((loan) => loanCard(loan, allocations.find(({ id }) => id === loan.allocation_id),
-    applications.find((each) => each.loan_id === loan.id))))}
+    ${section(
+      'held',
+      held.map((loan) =>
+        loanCard(
+          loan,
+          allocations.find(({ id }) => id === loan.allocation_id),
+          applications.find((each) => each.loan_id === loan.id),
+        ),
+      ),
+    )}
     ${section('allocations', part('current').map(card))}
-    ${lacksMail && mayGetOffer ? html`
-      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>` : nothing}
+    ${
+      lacksMail && mayGetOffer
+        ? html`
+      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>`
+        : nothing
+    }
     ${section('earlier', [...part('earlier').map(card), ...list(past.map(pastLoan))])}
     ${section('others', list(part('others').map(other)))}`;
 }

@@ -43,8 +43,11 @@ async function change(body) {
 export const writeIn = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
 
 /** Makes messages use the page's language. Below level 4 it can be stored only as the user's choice. */
-export const keepLanguage = () => page.user?.language || change({ page_language: language })
-  .catch((error) => (error.needsUpgrade || error.status === 400) && change({ language }));
+export const keepLanguage = () =>
+  page.user?.language
+  || change({ page_language: language }).catch(
+    (error) => (error.needsUpgrade || error.status === 400) && change({ language }),
+  );
 
 /** @param {SubmitEvent} event */
 const fieldsOf = (event) => {
@@ -62,26 +65,30 @@ function sendCode(event) {
 }
 
 /** @param {string} email @param {object} [proof] the code and the password */
-const confirm = (email, proof) => attempt(async () => {
-  settingsRead().value = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, ...proof } })
-    .catch((error) => {
-      throw error.reason === 'CREDENTIALS_WRONG' ? Object.assign(error, { message: say('me.old-wrong') }) : error;
-    });
-  mails.unconfirmed = '';
-  mails.isChanging = false;
-  if (email) {
-    await keepLanguage();
-  }
-});
+const confirm = (email, proof) =>
+  attempt(async () => {
+    settingsRead().value = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, ...proof } }).catch(
+      (error) => {
+        throw error.reason === 'CREDENTIALS_WRONG' ? Object.assign(error, { message: say('me.old-wrong') }) : error;
+      },
+    );
+    mails.unconfirmed = '';
+    mails.isChanging = false;
+    if (email) {
+      await keepLanguage();
+    }
+  });
 
 export function messages() {
   const settings = settingsRead().value;
   const { unconfirmed, isChanging } = mails;
-  return settings?.sends_mail ? html`
+  return settings?.sends_mail
+    ? html`
     <section class="card messages">
       <h2>${say('messages.title')}</h2>
       ${unconfirmed ? codeForm() : settings.email && !isChanging ? known(settings) : addressForm(settings)}
-    </section>` : nothing;
+    </section>`
+    : nothing;
 }
 
 /** @param {MessageSettings} settings */
@@ -92,25 +99,41 @@ const addressForm = ({ email = '' }) => html`
       <input name="email" type="email" autocomplete="email" maxlength="254" .value=${email} required></label>
     <button class="main">${say('messages.send-code')}</button>
   </form>
-  ${email ? html`
+  ${
+    email
+      ? html`
     <button class="quiet" @click=${() => confirm('')}>${say('messages.remove')}</button>
-    <button class="quiet" @click=${() => { mails.isChanging = false; show(); }}>${say('messages.keep')}</button>`
-    : nothing}`;
+    <button class="quiet" @click=${() => {
+      mails.isChanging = false;
+      show();
+    }}>${say('messages.keep')}</button>`
+      : nothing
+  }`;
 
 const codeForm = () => html`
   <p>${say('messages.sent', { email: mails.unconfirmed })}</p>
   <form @submit=${(/** @type {SubmitEvent} */ event) => confirm(mails.unconfirmed, fieldsOf(event))}>
     <label>${say('messages.code')}
       <input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>
-    ${page.user?.linked_services?.length ? nothing : html`
+    ${
+      page.user?.linked_services?.length
+        ? nothing
+        : html`
       <label>${say('me.old-password')}
-        <input name="password" type="password" autocomplete="current-password" required></label>`}
+        <input name="password" type="password" autocomplete="current-password" required></label>`
+    }
     <button class="main">${say('messages.confirm')}</button>
   </form>
-  <button class="quiet" @click=${() => { mails.unconfirmed = ''; show(); }}>${say('messages.other')}</button>`;
+  <button class="quiet" @click=${() => {
+    mails.unconfirmed = '';
+    show();
+  }}>${say('messages.other')}</button>`;
 
 /** @param {MessageSettings} settings */
-const known = ({ email = '', email_bounce_time: bounced }) => bounced ? stopped(email) : html`
+const known = ({ email = '', email_bounce_time: bounced }) =>
+  bounced
+    ? stopped(email)
+    : html`
   <div class="row"><p class="grow">${say('messages.to', { email })}</p>
     <button class="quiet" @click=${changeAddress}>${say('messages.change')}</button></div>
   ${switches('mail')}
@@ -121,9 +144,10 @@ function changeAddress() {
   show();
 }
 
-const resume = () => attempt(async () => {
-  settingsRead().value = await ask('/v1/users/me:resumeMail', { verb: 'POST', body: {} });
-});
+const resume = () =>
+  attempt(async () => {
+    settingsRead().value = await ask('/v1/users/me:resumeMail', { verb: 'POST', body: {} });
+  });
 
 /** @param {string} email */
 const stopped = (email) => html`
@@ -137,13 +161,17 @@ const stopped = (email) => html`
  * Renders the topic switches for a channel.
  * @param {Channel} channel
  */
-export const switches = (channel) => settingsRead().value && html`
+export const switches = (channel) =>
+  settingsRead().value
+  && html`
   <ul class="switches">${Object.entries(topics)
     .filter(([topic]) => channel === 'mail' || topic !== 'RESERVATIONS') // these messages are for calendars
-    .map(([topic, text]) => html`
+    .map(
+      ([topic, text]) => html`
       <li><label>${say(text)}
         <input type="checkbox" role="switch" name=${topic} .checked=${isWanted(channel, topic)}
-          @change=${(/** @type {Event} */ event) => choose(channel, topic, event)}></label></li>`)}</ul>`;
+          @change=${(/** @type {Event} */ event) => choose(channel, topic, event)}></label></li>`,
+    )}</ul>`;
 
 /** @param {Channel} channel @param {string} topic */
 const isWanted = (channel, topic) =>

@@ -85,23 +85,25 @@ async function forget() {
   return subscription?.endpoint;
 }
 
-const turnOn = () => attempt(async () => {
-  if (await Notification.requestPermission() !== 'granted') {
-    phone.isRefused = Notification.permission === 'denied';
-    return;
-  }
-  try {
-    await subscribe(phone.key);
-  } catch (error) {
-    if (error instanceof DOMException) { // the browser's push service is missing or unreachable
-      page.notice = say('phone.failed');
+const turnOn = () =>
+  attempt(async () => {
+    if ((await Notification.requestPermission()) !== 'granted') {
+      phone.isRefused = Notification.permission === 'denied';
       return;
     }
-    throw error;
-  }
-  await keepLanguage();
-  page.said = say('phone.is-on');
-});
+    try {
+      await subscribe(phone.key);
+    } catch (error) {
+      if (error instanceof DOMException) {
+        // the browser's push service is missing or unreachable
+        page.notice = say('phone.failed');
+        return;
+      }
+      throw error;
+    }
+    await keepLanguage();
+    page.said = say('phone.is-on');
+  });
 
 /** Turns off push notifications in this browser. */
 export async function leavePhone() {
@@ -111,10 +113,11 @@ export async function leavePhone() {
   }
 }
 
-const test = () => attempt(async () => {
-  await ask('/v1/users/me:sendTestNotification', { verb: 'POST', body: {} });
-  page.said = say('phone.sent');
-});
+const test = () =>
+  attempt(async () => {
+    await ask('/v1/users/me:sendTestNotification', { verb: 'POST', body: {} });
+    page.said = say('phone.sent');
+  });
 
 /** Renders the button that enables push notifications on a waitlist card, where they are most useful. */
 export function tellMe() {
@@ -126,25 +129,30 @@ export function tellMe() {
     return html`<p class="small">${say(phone.isRefused ? 'phone.refused' : 'phone.install')}</p>`;
   }
   return canShow() && Notification.permission !== 'denied'
-    ? html`<button class="main tell-me" @click=${turnOn}>${say('phone.tell-me')}</button>` : nothing;
+    ? html`<button class="main tell-me" @click=${turnOn}>${say('phone.tell-me')}</button>`
+    : nothing;
 }
 
 /** Renders the push notification settings on the account page. */
 export function phoneCard() {
   lookAfterPhone();
-  return phone.key && (canShow() || mustInstall()) ? html`
-    <section class="card phone"><h2>${say('phone.title')}</h2>${choice()}</section>` : nothing;
+  return phone.key && (canShow() || mustInstall())
+    ? html`
+    <section class="card phone"><h2>${say('phone.title')}</h2>${choice()}</section>`
+    : nothing;
 }
 
 function choice() {
   if (mustInstall() || Notification.permission === 'denied') {
     return html`<p>${say(mustInstall() ? 'phone.install' : 'phone.denied')}</p>`;
   }
-  return phone.isOn ? html`
+  return phone.isOn
+    ? html`
     <p>${say('phone.is-on')}</p>
     ${switches('phone')}
     <button @click=${test}>${say('phone.test')}</button>
-    <button class="quiet" @click=${() => attempt(leavePhone)}>${say('phone.off')}</button>` : html`
+    <button class="quiet" @click=${() => attempt(leavePhone)}>${say('phone.off')}</button>`
+    : html`
     <p>${say('phone.why')}</p>
     <button class="main" @click=${turnOn}>${say('phone.on')}</button>`;
 }

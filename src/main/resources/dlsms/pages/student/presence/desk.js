@@ -33,8 +33,9 @@ const readDesk = reader(async () => {
   const { desk: id = 0, visit } = page;
   page.start = undefined;
   /** @type {[Seat, {actions: SeatAction[]}] | undefined} */
-  const found = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)])
-    .catch((error) => ([400, 404].includes(error.status) ? undefined : Promise.reject(error)));
+  const found = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]).catch((error) =>
+    [400, 404].includes(error.status) ? undefined : Promise.reject(error),
+  );
   if (!found || page.visit !== visit || !page.user) {
     return undefined;
   }
@@ -50,7 +51,7 @@ const readDesk = reader(async () => {
 export function deskPage() {
   const id = page.desk ?? 0;
   const read = readDesk({ subject: [id, page.visit].join() });
-  const seat = read.value || page.asOf ? page.live?.seats.get(id) ?? read.value?.seat : undefined;
+  const seat = read.value || page.asOf ? (page.live?.seats.get(id) ?? read.value?.seat) : undefined;
   if (!seat) {
     return html`<main class="reads"><h1>${say(read.isLoaded ? 'desk.unknown' : 'seats.title')}</h1>
       ${loaded(read, () => nothing)}
@@ -67,8 +68,12 @@ export function deskPage() {
       <h1 class=${widthOf(nameOf(seat)) > 9 ? 'long' : ''}>${nameOf(seat)}</h1>
       ${asOf()}
       ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
-      ${own ? card(own) : html`
-        <fieldset ?disabled=${!!page.asOf}>${offer(seat, wish, read.value?.actions ?? [])}${waitsNote()}</fieldset>`}
+      ${
+        own
+          ? card(own)
+          : html`
+        <fieldset ?disabled=${!!page.asOf}>${offer(seat, wish, read.value?.actions ?? [])}${waitsNote()}</fieldset>`
+      }
       ${refusalSlot('main')}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
     </main>`;
@@ -91,15 +96,23 @@ function offer(seat, wish, actions) {
     return reserveFirst(seat, now, whyNot(sitting));
   }
   // The API checks a stay of one hour. Ignore a "taken" refusal, because a shorter stay may still be possible.
-  const why = whyNot(actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
-    && !(each.reason === 'CODE_NEEDED' && ticket())));
+  const why = whyNot(
+    actions.find(
+      (each) =>
+        each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN') && !(each.reason === 'CODE_NEEDED' && ticket()),
+    ),
+  );
   return html`
     <p class="state free">${words(now)}</p>
     ${reportNote(seat, wish.from)}
-    ${other ? moveOffer(other, seat) : html`
+    ${
+      other
+        ? moveOffer(other, seat)
+        : html`
       ${lengthChips(wish, { ...now, until: resolveOverlap(seat, wish.from, latest(wish, now)).until })}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
-      <p class="small">${why ?? say('desk.at-once')}</p>`}`;
+      <p class="small">${why ?? say('desk.at-once')}</p>`
+    }`;
 }
 
 /**
@@ -129,17 +142,26 @@ function reserveFirst(seat, now, why) {
 function taken(seat, now, wish, old) {
   const free = [...(page.live?.seats.values() ?? [])]
     .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
-    .filter((each) => each.now.kind === 'free' && !isReported(each.seat, wish.from)
-      && (!old || canMove(old, each.seat)));
+    .filter(
+      (each) => each.now.kind === 'free' && !isReported(each.seat, wish.from) && (!old || canMove(old, each.seat)),
+    );
   const next = nearestTo(seat, free);
   const area = areaName(next?.seat.area);
   return html`
     <p class="state">${words(now)}</p>
-    ${next ? html`
-      <p>${next.seat.area === seat.area ? say('desk.next', called(next.seat.id))
-    : say('desk.next-area', { ...called(next.seat.id), area })}</p>
+    ${
+      next
+        ? html`
+      <p>${
+        next.seat.area === seat.area
+          ? say('desk.next', called(next.seat.id))
+          : say('desk.next-area', { ...called(next.seat.id), area })
+      }</p>
       ${takeNext(next.seat, wish.from, endAt(wish, next.now))}`
-    : page.live?.isKnown ? html`<p>${say('desk.none')}</p>` : nothing}
+        : page.live?.isKnown
+          ? html`<p>${say('desk.none')}</p>`
+          : nothing
+    }
     ${now.kind === 'taken' && !isSittingOnly(rulesAt(seat)) ? waitFor(seat, wish) : nothing}
     ${reportButton()}`;
 }
@@ -153,7 +175,9 @@ function takeNext(seat, from, wanted) {
   if (old) {
     return moveOffer(old, seat, say('out.move', called(seat.id)));
   }
-  return isSittingOnly(rulesAt(seat)) ? html`<p class="small">${say('rule.only-sitting-down')}</p>` : html`
+  return isSittingOnly(rulesAt(seat))
+    ? html`<p class="small">${say('rule.only-sitting-down')}</p>`
+    : html`
     <button class="main wide" @click=${() => reserve(seat, from, until)}>
       ${say('desk.reserve-next', { ...called(seat.id), time: ending(until) })}</button>`;
 }

@@ -23,22 +23,24 @@ const readReport = reader(async () => {
 });
 
 /** @param {number} seat @param {Report} report */
-const send = (seat, report) => proven(async (code) => {
-  const answer = await ask(`/v1/seats/${seat}:reportEmpty`, { verb: 'POST', body: { code } });
-  report.said = say('empty.said', { ...called(seat), time: clock(time(answer.release_time)) });
-  return report.said;
-});
+const send = (seat, report) =>
+  proven(async (code) => {
+    const answer = await ask(`/v1/seats/${seat}:reportEmpty`, { verb: 'POST', body: { code } });
+    report.said = say('empty.said', { ...called(seat), time: clock(time(answer.release_time)) });
+    return report.said;
+  });
 
 /** Renders the button for reporting the scanned seat as empty, if it can be reported. */
-export const reportButton = () => loaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
-  const { action, said } = report;
-  if (said) {
-    return html`<p class="done">${said}</p>`;
-  }
-  if (!action || action.reason === 'CANNOT_REPORT') {
-    return nothing;
-  }
-  return action.allowed || action.reason === 'CODE_NEEDED'
-    ? html`<button class="wide empty" @click=${() => send(page.desk ?? 0, report)}>${say('empty.report')}</button>`
-    : html`<p><b>${say('empty.report')}</b><br><small>${whyNot(action)}</small></p>`;
-});
+export const reportButton = () =>
+  loaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
+    const { action, said } = report;
+    if (said) {
+      return html`<p class="done">${said}</p>`;
+    }
+    if (!action || action.reason === 'CANNOT_REPORT') {
+      return nothing;
+    }
+    return action.allowed || action.reason === 'CODE_NEEDED'
+      ? html`<button class="wide empty" @click=${() => send(page.desk ?? 0, report)}>${say('empty.report')}</button>`
+      : html`<p><b>${say('empty.report')}</b><br><small>${whyNot(action)}</small></p>`;
+  });

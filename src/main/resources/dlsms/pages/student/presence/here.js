@@ -16,25 +16,26 @@ import { endArrival, exchange, proof } from './proof.js';
  * Checks in the reservations that were due at the time of the scan.
  * @param {Scan} scan
  */
-const arrive = (scan) => attempt(async () => {
-  try {
-    const answer = await ask('/v1/presence:arrive', { verb: 'POST', body: { ticket: scan.ticket?.ticket } });
-    endArrival();
-    await refreshMine().catch(() => {}); // the check-in has succeeded even if this fails
-    scan.arrived = answer.reservations ?? [];
-    page.said = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
-  } catch (error) {
-    if (!(error instanceof Problem) || error.isSignedOut) {
-      throw error; // the check-in is retried after sign-in
-    }
-    scan.problem = error;
-    error.afterOutage(() => scan.problem === error && tryAgain(scan));
-    page.said = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
-    if (!error.isPassing) {
+const arrive = (scan) =>
+  attempt(async () => {
+    try {
+      const answer = await ask('/v1/presence:arrive', { verb: 'POST', body: { ticket: scan.ticket?.ticket } });
       endArrival();
+      await refreshMine().catch(() => {}); // the check-in has succeeded even if this fails
+      scan.arrived = answer.reservations ?? [];
+      page.said = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
+    } catch (error) {
+      if (!(error instanceof Problem) || error.isSignedOut) {
+        throw error; // the check-in is retried after sign-in
+      }
+      scan.problem = error;
+      error.afterOutage(() => scan.problem === error && tryAgain(scan));
+      page.said = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
+      if (!error.isPassing) {
+        endArrival();
+      }
     }
-  }
-});
+  });
 
 /** @param {Scan} scan */
 function tryAgain(scan) {
@@ -61,7 +62,8 @@ function findSeat({ ticket }) {
 
 export function herePage() {
   const scan = proof.scan ?? {};
-  if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) { // if busy, the next render does it
+  if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) {
+    // if busy, the next render does it
     arrive(scan);
   }
   return html`<main class="reads here">${result(scan)}</main>`;
@@ -76,7 +78,8 @@ function result(scan) {
       arrived.some(({ id }) => id === each.id);
     const isGuest = arrived.some((each) => each.user_id !== page.user?.id);
     const cards = [...cardsOf(page.mine.filter(hasArrived)), ...(isGuest ? invitations(hasArrived) : [])];
-    return cards.length ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
+    return cards.length
+      ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${toMine()}`;
   }
   if (arrived || problem?.reason === 'NOTHING_DUE') {
@@ -87,17 +90,26 @@ function result(scan) {
   }
   return html`
     <h1>${say('nav.here')}</h1>
-    ${problem ? html`
+    ${
+      problem
+        ? html`
       <p class="alert" role="alert">${problem.message}</p>
-      ${problem.isPassing ? html`
-        <button class="main wide" @click=${() => tryAgain(scan)}>${say('here.again')}</button>` : nothing}
-      <p>${say('here.staff')}</p>${toMine()}` : html`<p role="status">${say('here.wait')}</p>`}`;
+      ${
+        problem.isPassing
+          ? html`
+        <button class="main wide" @click=${() => tryAgain(scan)}>${say('here.again')}</button>`
+          : nothing
+      }
+      <p>${say('here.staff')}</p>${toMine()}`
+        : html`<p role="status">${say('here.wait')}</p>`
+    }`;
 }
 
 const toMine = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
 
 export function digitsPage() {
-  if (!document.querySelector('.digits')) { // focus the field after this render has created it
+  if (!document.querySelector('.digits')) {
+    // focus the field after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.digits input'))?.focus());
   }
   const cancel = () => {

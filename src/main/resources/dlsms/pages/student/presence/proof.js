@@ -72,8 +72,11 @@ export const endArrival = () => sessionStorage.removeItem(pending);
 /** Renders the scan result for a user who has not signed in yet. */
 export function scanNote() {
   const scan = page.tab === 'here' ? proof.scan : undefined;
-  return scan?.problem ? html`<p class="alert" role="alert">${scan.problem.message}</p>`
-    : scan?.ticket ? html`<p class="done" role="status">${say('here.sign-in')}</p>` : nothing;
+  return scan?.problem
+    ? html`<p class="alert" role="alert">${scan.problem.message}</p>`
+    : scan?.ticket
+      ? html`<p class="done" role="status">${say('here.sign-in')}</p>`
+      : nothing;
 }
 
 /**

@@ -75,8 +75,8 @@ function typed(event) {
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
   attempt(async () => {
     const isIt = (/** @type {import('../page.js').Seat} */ each) => plain(nameOf(each)) === plain(name);
-    const seat = [...(page.live?.seats.values() ?? [])].find(isIt)
-      ?? (await ask('/v1/branches/-/seats')).seats.find(isIt);
+    const seat =
+      [...(page.live?.seats.values() ?? [])].find(isIt) ?? (await ask('/v1/branches/-/seats')).seats.find(isIt);
     if (seat) {
       found(`/s/${seat.id}`);
     } else {
@@ -91,8 +91,13 @@ export function scanTab() {
     <main class="reads scan">
       <h1>${say('scan.title')}</h1>
       <p>${canScan ? say('scan.how') : isRefused ? say('scan.refused') : say('scan.by-phone')}</p>
-      ${camera ? html`<video autoplay muted playsinline aria-label=${say('scan.camera')}></video>`
-    : canScan ? html`<button class="main wide" @click=${start}>${say('scan.start')}</button>` : nothing}
+      ${
+        camera
+          ? html`<video autoplay muted playsinline aria-label=${say('scan.camera')}></video>`
+          : canScan
+            ? html`<button class="main wide" @click=${start}>${say('scan.start')}</button>`
+            : nothing
+      }
       <form @submit=${typed}>
         <label>${say('scan.seat')} <input name="seat" required autocomplete="off" autocapitalize="characters"
           maxlength=${labelCharsMax}></label>

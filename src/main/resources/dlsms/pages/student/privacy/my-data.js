@@ -21,7 +21,7 @@ const shownMax = 20;
 
 const readData = reader(async () => {
   const data = await personalData('me');
-  [...data.reservations ?? [], ...data.invitations ?? []].forEach(learnSeat);
+  [...(data.reservations ?? []), ...(data.invitations ?? [])].forEach(learnSeat);
   return data;
 });
 
@@ -37,7 +37,9 @@ function stored(data) {
     ${data.incomplete?.length ? html`<p class="alert">${tell('incomplete')}</p>` : nothing}
     <button class="main save" @click=${() => saveData(data)}>${tell('save')}</button>
     <h2>${tell('account')}</h2>
-    <dl>${facts(data).filter(([, value]) => value).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
+    <dl>${facts(data)
+      .filter(([, value]) => value)
+      .map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
     <h2>${tell('further')}</h2>
     <div>${all.filter(([, rows]) => rows.length).map(([title, rows]) => list(title, rows))}</div>
     ${empty.length ? html`<p class="small">${tell('nothing', { lists: empty.join(' · ') })}</p>` : nothing}
@@ -51,8 +53,10 @@ function stored(data) {
 const list = (title, rows) => html`
   <details data-list=${title}>
     <summary>${tell(title)} <span class="number">${rows.length}</span></summary>
-    <ul>${rows.slice(0, shownMax).map(([line, below]) => html`
-      <li>${line}<small class="small">${below}</small></li>`)}</ul>
+    <ul>${rows.slice(0, shownMax).map(
+      ([line, below]) => html`
+      <li>${line}<small class="small">${below}</small></li>`,
+    )}</ul>
     ${rows.length > shownMax ? html`<p class="small">${tell('more', { count: rows.length - shownMax })}</p>` : nothing}
   </details>`;
 
@@ -62,7 +66,7 @@ const list = (title, rows) => html`
  * @param {string} [timeZone]
  */
 const dated = (text, timeZone = zoneNow()) =>
-  (text ? time(text).toLocaleDateString(locale, { dateStyle: 'medium', timeZone }) : '');
+  text ? time(text).toLocaleDateString(locale, { dateStyle: 'medium', timeZone }) : '';
 
 /** @param {string} [text] */
 const at = (text) => (text ? `${dated(text)}, ${clock(time(text))}` : '');
@@ -85,14 +89,25 @@ const facts = ({ account, ...data }) => [
   [say('messages.email'), account.email],
   [tell('bounced'), at(account.email_bounce_time)],
   [say('me.language'), joined(...new Set([account.language, account.page_language].map(languageName)))],
-  [tell('role'), joined(tell(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
-    ...(account.staff_branches ?? []).map((id) => tell('staff-of', { branch: branchName(id) })))],
+  [
+    tell('role'),
+    joined(
+      tell(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
+      ...(account.staff_branches ?? []).map((id) => tell('staff-of', { branch: branchName(id) })),
+    ),
+  ],
   [tell('created'), dated(account.create_time)],
   [tell('used'), dated(data.use_time)],
   [tell('ends'), dated(account.end_time)],
-  [tell('terms'), account.terms_version
-    ? joined(tell('terms-accepted', { version: account.terms_version, time: at(account.terms_accept_time) }),
-      languageName(account.terms_language)) : ''],
+  [
+    tell('terms'),
+    account.terms_version
+      ? joined(
+          tell('terms-accepted', { version: account.terms_version, time: at(account.terms_accept_time) }),
+          languageName(account.terms_language),
+        )
+      : '',
+  ],
   [tell('blocked'), account.blocked && tell('yes')],
   [tell('paused'), at(account.paused_until_time)],
   [tell('password'), tell(data.has_password ? 'password-hash' : 'password-none')],
@@ -105,7 +120,8 @@ const facts = ({ account, ...data }) => [
 function keeping({ keep_names_days: names = 0, retention_days: retention = 0, unused_account_months: months = 0 }) {
   const days = Math.min(names || Infinity, retention || Infinity);
   return `${days < Infinity ? tell('kept-days', { time: amount(days, 'day') }) : tell('kept-always')} ${
-    months ? tell('ends-unused', { time: amount(months, 'month') }) : tell('ends-never')}`;
+    months ? tell('ends-unused', { time: amount(months, 'month') }) : tell('ends-never')
+  }`;
 }
 
 /** Loans and tickets are deleted after this many days. */
@@ -140,24 +156,40 @@ const presence = (data, { id }) => Boolean(data.present_reservation_ids?.include
 /** @param {PersonalData} data */
 const seatLists = (data) => [
   listOf('reservations', data.reservations, (each) =>
-    reserved(each, joined(tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer,
-      presence(data, each)))),
-  listOf('invitations', data.invitations, (each) => reserved(each, joined(tell('host', { name: each.user_name ?? '' }),
-    tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
-    each.status === 'CANCELLED' && tell('status-CANCELLED'), presence(data, each)))),
+    reserved(
+      each,
+      joined(tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer, presence(data, each)),
+    ),
+  ),
+  listOf('invitations', data.invitations, (each) =>
+    reserved(
+      each,
+      joined(
+        tell('host', { name: each.user_name ?? '' }),
+        tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
+        each.status === 'CANCELLED' && tell('status-CANCELLED'),
+        presence(data, each),
+      ),
+    ),
+  ),
   listOf('waitlist', data.waitlist_entries, (each) => [
     joined(branchName(each.branch), each.seat_id ? tell('seat', called(each.seat_id)) : each.area),
-    tell('since', { time: at(each.create_time) })]),
-  listOf('draw-entries', data.draw_entries, (each) =>
-    [periodOf(each), joined(branchName(each.branch), each.room_answer)]),
+    tell('since', { time: at(each.create_time) }),
+  ]),
+  listOf('draw-entries', data.draw_entries, (each) => [
+    periodOf(each),
+    joined(branchName(each.branch), each.room_answer),
+  ]),
   listOf('draw-losses', data.draw_losses ? [data.draw_losses] : [], (count) => [String(count), '']),
   listOf('spent-losses', data.spent_draw_losses, (each) => [String(each.losses), '']),
   listOf('charges', data.charges, (each) => [
     periodOf(each),
-    joined(tell('seat', called(each.seat_id)), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW'))]),
+    joined(tell('seat', called(each.seat_id)), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW')),
+  ]),
   listOf('uses', data.uses, (each) => [
     tell(`period-${/** @type {'week'} */ (each.period)}`, { day: dated(each.first_day, 'UTC') }),
-    joined(span(each.minutes ?? 0), tell('counted', { count: each.reservations ?? 0 }), each.area)]),
+    joined(span(each.minutes ?? 0), tell('counted', { count: each.reservations ?? 0 }), each.area),
+  ]),
 ];
 
 /** @param {{area?: string, label?: string}} [place] */
@@ -167,23 +199,38 @@ const placeName = (place) => place && `${place.area} / ${place.label}`;
 const loanLists = (data) => [
   listOf('loans', data.loans, (each) => [
     `${dated(each.first_day, 'UTC')} – ${each.ended_time ? dated(each.ended_time) : dated(each.last_day, 'UTC')}`,
-    joined(placeName(each.place), branchName(each.place?.branch),
-      tell(`key-${/** @type {'OUT'} */ (each.key_state)}`), each.key)]),
+    joined(
+      placeName(each.place),
+      branchName(each.place?.branch),
+      tell(`key-${/** @type {'OUT'} */ (each.key_state)}`),
+      each.key,
+    ),
+  ]),
   listOf('applications', data.applications, (each) => [
     tell('ticket', { ticket: each.ticket ?? '', allocation: each.allocation_id ?? 0 }),
-    joined(tell(`ticket-${/** @type {'LEFT'} */ (each.status)}`), placeName(each.place), each.leaving?.reason,
-      Boolean(each.wishes?.length) && tell('wishes', { places: (each.wishes ?? []).map(placeName).join(', ') }))]),
+    joined(
+      tell(`ticket-${/** @type {'LEFT'} */ (each.status)}`),
+      placeName(each.place),
+      each.leaving?.reason,
+      Boolean(each.wishes?.length) && tell('wishes', { places: (each.wishes ?? []).map(placeName).join(', ') }),
+    ),
+  ]),
 ];
 
 /** @param {PersonalData} data */
 const conductLists = (data) => [
-  listOf('no-shows', [...new Set([...data.account.no_show_times ?? [], ...data.paused_for_times ?? []])],
-    (each) => [at(each), '']),
+  listOf(
+    'no-shows',
+    [...new Set([...(data.account.no_show_times ?? []), ...(data.paused_for_times ?? [])])],
+    (each) => [at(each), ''],
+  ),
   listOf('pauses', data.pauses, (each) => [`${dated(each.start_time)} – ${dated(each.end_time)}`, '']),
   listOf('reports', data.empty_seat_reports, (each) => [at(each.time), each.came_back ? tell('came-back') : '']),
   listOf('problem-reports', data.problem_report_times, (each) => [at(each), '']),
-  listOf('passage', data.passage && [data.passage], (each) =>
-    [at(each.time), joined(branchName(each.branch), tell(each.entered ? 'entered' : 'left'))]),
+  listOf('passage', data.passage && [data.passage], (each) => [
+    at(each.time),
+    joined(branchName(each.branch), tell(each.entered ? 'entered' : 'left')),
+  ]),
   listOf('identities', data.identities, (each) => [each.subject ?? '', each.issuer ?? '']),
 ];
 
@@ -193,13 +240,18 @@ const messageLists = (data) => [
     const [topic, channels] = /** @type {['offers', 'none']} */ (each.split(':'));
     return [say(`messages.${topic}`), tell(`by-${channels}`)];
   }),
-  listOf('browsers', data.push_subscriptions, (each) =>
-    [each.push_service ?? '', tell('since', { time: at(each.create_time) })]),
+  listOf('browsers', data.push_subscriptions, (each) => [
+    each.push_service ?? '',
+    tell('since', { time: at(each.create_time) }),
+  ]),
   listOf('notices', data.notices, (each) => [sentence(each, called(each.seat_id)), at(each.create_time)]),
   listOf('messages', data.waiting_messages, (each) => [
     each.channel === 'mail' || each.channel === 'phone' ? tell(`by-${each.channel}`) : tell('by-webhook'),
-    tell('until', { time: at(each.useful_until_time) })]),
+    tell('until', { time: at(each.useful_until_time) }),
+  ]),
   listOf('announcements', data.announcements, (each) => [at(each.time), each.reason ?? '']),
-  listOf('audit', data.audit_entries, (each) =>
-    [at(each.create_time), joined(tell(`cause-${/** @type {'self'} */ (each.by)}`), each.reason)]),
+  listOf('audit', data.audit_entries, (each) => [
+    at(each.create_time),
+    joined(tell(`cause-${/** @type {'self'} */ (each.by)}`), each.reason),
+  ]),
 ];

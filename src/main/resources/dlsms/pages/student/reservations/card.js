@@ -4,7 +4,17 @@ import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';
 import {
-  clock, daysUntil, deadline, ending, left, libraryNow, period, shortDay, span, time, when,
+  clock,
+  daysUntil,
+  deadline,
+  ending,
+  left,
+  libraryNow,
+  period,
+  shortDay,
+  span,
+  time,
+  when,
 } from '../../times.js';
 import { count, say } from '../../words.js';
 import { change, changeEnd, giveBack, reportProblem } from '../act.js';
@@ -59,7 +69,7 @@ export function closeOptions() {
 
 /** @param {Reservation} reservation */
 async function toggle(reservation) {
-  open.id = open.id === reservation.id ? 0 : reservation.id ?? 0;
+  open.id = open.id === reservation.id ? 0 : (reservation.id ?? 0);
   open.actions = [];
   show();
   if (open.id) {
@@ -81,15 +91,21 @@ function timesOf(reservation) {
  * Returns the user's reservations from the same batch as the given reservation.
  * @param {Reservation} reservation
  */
-const madeWith = (reservation) => page.mine.filter((each) =>
-  (each.series_id || each.create_time) === (reservation.series_id || reservation.create_time));
+const madeWith = (reservation) =>
+  page.mine.filter(
+    (each) => (each.series_id || each.create_time) === (reservation.series_id || reservation.create_time),
+  );
 
 /**
  * Returns the reservations that share this reservation's card: those with the same batch, times and status.
  * @param {Reservation} reservation
  */
-const groupOf = (reservation) => madeWith(reservation).filter((each) => /** @type {const} */ (
-  ['start_time', 'end_time', 'status', 'away', 'reported_empty']).every((field) => each[field] === reservation[field]));
+const groupOf = (reservation) =>
+  madeWith(reservation).filter((each) =>
+    /** @type {const} */ (['start_time', 'end_time', 'status', 'away', 'reported_empty']).every(
+      (field) => each[field] === reservation[field],
+    ),
+  );
 
 /** @param {Reservation} reservation */
 function showOnPlan(reservation) {
@@ -119,35 +135,47 @@ function choices(group) {
   const checkIn = { text: say('mine.check-in'), act: () => change(group, 'checkIn') };
   const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const leave = {
-    text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'), act: () => change(group, 'stepAway'),
+    text: say('mine.away', { span: span(away ?? 0) }),
+    why: why('STEP_AWAY'),
+    act: () => change(group, 'stepAway'),
     isPlain: true,
   };
   const more = minutesMore(rules, end, longer);
   const later = new Date(end.getTime() + more * minute);
   const extend = {
-    text: say('mine.extend', { span: span(more) }), why: why('EXTEND'), act: () => changeEnd(group, later),
+    text: say('mine.extend', { span: span(more) }),
+    why: why('EXTEND'),
+    act: () => changeEnd(group, later),
   };
   const finish = { text: say('mine.end'), isPlain: true, isCheckOut: true, act: () => giveBack(group) };
-  const single = group.length === 1 ? [] : group.map((each) =>
-    ({ text: say('several.give-back', called(each.seat_id)), act: () => giveBack([each]) }));
+  const single =
+    group.length === 1
+      ? []
+      : group.map((each) => ({ text: say('several.give-back', called(each.seat_id)), act: () => giveBack([each]) }));
   const isAutomatic = reservation.no_check_in && !hasBegun;
   if (reservation.status !== 'CHECKED_IN') {
     const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
-    const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
-      : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
+    const edit =
+      group.length > 1
+        ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
+        : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
-    const isMissed = hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation)
-      && !reservation.interrupted;
+    const isMissed =
+      hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !reservation.interrupted;
     return [
-      ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
-      { ...extend, isPlain: true }, { text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
-      ...(series.length > group.length ? [cancelAll] : []), ...single,
+      ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []),
+      ...(hasBegun ? [] : [edit]),
+      { ...extend, isPlain: true },
+      { text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
+      ...(series.length > group.length ? [cancelAll] : []),
+      ...single,
     ];
   }
   if (reservation.away) {
     return [back, finish];
   }
-  const stay = end.getTime() - libraryNow().getTime() < endsSoon
+  const stay =
+    end.getTime() - libraryNow().getTime() < endsSoon
     && !group.some((each) => page.live?.seats.get(each.seat_id)?.taken?.some((slot) => overlaps(slot, end, later)));
   return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend]), ...single];
 }
@@ -162,12 +190,15 @@ function problems(group) {
   if (!timesOf(reservation).canCheckIn || isPending(reservation)) {
     return [];
   }
-  return group.length > 1 ? group.map((each) => ({
-    text: say('problem.occupied-one', called(each.seat_id)), act: () => reportProblem(each, 'OCCUPIED'),
-  })) : [
-    { text: say('problem.occupied', allCalled(group)), act: () => reportProblem(reservation, 'OCCUPIED') },
-    { text: say('problem.broken', allCalled(group)), act: () => reportProblem(reservation, 'BROKEN') },
-  ];
+  return group.length > 1
+    ? group.map((each) => ({
+        text: say('problem.occupied-one', called(each.seat_id)),
+        act: () => reportProblem(each, 'OCCUPIED'),
+      }))
+    : [
+        { text: say('problem.occupied', allCalled(group)), act: () => reportProblem(reservation, 'OCCUPIED') },
+        { text: say('problem.broken', allCalled(group)), act: () => reportProblem(reservation, 'BROKEN') },
+      ];
 }
 
 /**
@@ -192,8 +223,10 @@ function status(reservation) {
     return say('mine.there', { time: clock(time(reservation.check_in_time)), left: left(end) });
   }
   const days = daysUntil(start);
-  const begins = days === 1 ? say('mine.begins-tomorrow', due)
-    : say('mine.begins', { ...due, left: days ? count('span.days', days) : left(start) });
+  const begins =
+    days === 1
+      ? say('mine.begins-tomorrow', due)
+      : say('mine.begins', { ...due, left: days ? count('span.days', days) : left(start) });
   if (canCheckIn) {
     return say('mine.check-in-by', due);
   }
@@ -203,8 +236,10 @@ function status(reservation) {
 /** Renders an offline notice with the time of the last update, or nothing while online. */
 export function asOf() {
   const since = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
-  return since ? html`<p class="offline" role="status">
-    ${say('mine.as-of', { day: shortDay(since), time: clock(since) })}</p>` : nothing;
+  return since
+    ? html`<p class="offline" role="status">
+    ${say('mine.as-of', { day: shortDay(since), time: clock(since) })}</p>`
+    : nothing;
 }
 
 /** Renders a note that a card's buttons are disabled because the page is offline. */
@@ -218,19 +253,26 @@ const isLaterDate = (reservation) =>
   !timesOf(reservation).canCheckIn && madeWith(reservation)[0].start_time !== reservation.start_time;
 
 /** Renders one card for each stay or series. @param {Reservation[]} reservations */
-export const cardsOf = (reservations) => reservations.filter((each) => groupOf(each)[0] === each && !isLaterDate(each))
-  .map((each) => card(each, madeWith(each)[0] === each ? madeWith(each).filter(isLaterDate) : []));
+export const cardsOf = (reservations) =>
+  reservations
+    .filter((each) => groupOf(each)[0] === each && !isLaterDate(each))
+    .map((each) => card(each, madeWith(each)[0] === each ? madeWith(each).filter(isLaterDate) : []));
 
 /**
  * Renders the further dates of a series. Each links to its own card.
  * @param {Reservation[]} dates
  * @param {(date: Reservation) => unknown} about
  */
-export const laterDates = (dates, about) => (dates.length ? html`
+export const laterDates = (dates, about) =>
+  dates.length
+    ? html`
   <details class="dates"><summary>${count('several.more-dates', dates.length)}</summary>
-    <ul class="plain">${dates.map((each) => html`
+    <ul class="plain">${dates.map(
+      (each) => html`
       <li><a href="/#mine/${each.first_id || each.id}">${period(time(each.start_time), time(each.end_time))}</a>
-        <small>${about(each)}</small></li>`)}</ul></details>` : nothing);
+        <small>${about(each)}</small></li>`,
+    )}</ul></details>`
+    : nothing;
 
 /** @param {Reservation} date */
 function aboutDate(date) {
@@ -253,8 +295,7 @@ export function card(reservation, later = []) {
   const checkOut = others.find((each) => each.isCheckOut);
   const isOpen = open.id === reservation.id && !page.asOf;
   // A group that has not begun has this button among its options.
-  const isLocated = page.desk || (page.tab === 'seats' && isInView)
-    || (group.length > 1 && !hasBegun);
+  const isLocated = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
@@ -262,8 +303,11 @@ export function card(reservation, later = []) {
         ${checkOut ? 'with-check-out' : ''}"
         aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
       <div class="grow">
-        <h2>${hasBegun ? say(`${kind}.until`, { seat, time: ending(end) })
-    : say(`${kind}.when`, { seat, when: period(start, end) })}</h2>
+        <h2>${
+          hasBegun
+            ? say(`${kind}.until`, { seat, time: ending(end) })
+            : say(`${kind}.when`, { seat, when: period(start, end) })
+        }</h2>
         <p class="where ${isInView ? 'detail' : ''}">${whereIs(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="reported" role="alert">${say('empty.asks')}</p>` : nothing}
         ${waitsFor(reservation).map((each) => html`<small>${each}</small>`)}
@@ -274,17 +318,28 @@ export function card(reservation, later = []) {
       ${partyOf(reservation)}
       <button class=${next.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
         ${next.text}</button>
-      ${checkOut ? html`
-        <button class="check-out" ?disabled=${!!page.asOf} @click=${checkOut.act}>${checkOut.text}</button>` : nothing}
+      ${
+        checkOut
+          ? html`
+        <button class="check-out" ?disabled=${!!page.asOf} @click=${checkOut.act}>${checkOut.text}</button>`
+          : nothing
+      }
       <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
         ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>···</button>
-      ${page.asOf || isLocated ? nothing : html`
-        <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`}
+      ${
+        page.asOf || isLocated
+          ? nothing
+          : html`
+        <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`
+      }
       ${waitsNote()}
       ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
       ${isOpen ? html`<ul class="choices">${others.filter((each) => each !== checkOut).map(choice)}</ul>` : nothing}
       ${refusalSlot(`reservation-${reservation.id}`)}
-      ${laterDates(later.filter((each) => groupOf(each)[0] === each), aboutDate)}
+      ${laterDates(
+        later.filter((each) => groupOf(each)[0] === each),
+        aboutDate,
+      )}
     </section>`;
 }
 
@@ -293,5 +348,6 @@ export function card(reservation, later = []) {
  * @param {Choice} choice
  */
 const choice = ({ text, why, act }) => html`
-  <li>${why ? html`<p><b>${text}</b><br><small>${why}</small></p>`
-    : html`<button @click=${act}>${text}</button>`}</li>`;
+  <li>${
+    why ? html`<p><b>${text}</b><br><small>${why}</small></p>` : html`<button @click=${act}>${text}</button>`
+  }</li>`;

@@ -20,7 +20,7 @@ const ticksMax = 5;
 const tapPixels = 6;
 
 /** @param {Date} at */
-const fullHour = (at) => at.getTime() - (at.getTime() - moment(date(at), '00:00').getTime()) % hour;
+const fullHour = (at) => at.getTime() - ((at.getTime() - moment(date(at), '00:00').getTime()) % hour);
 
 /** Returns the period that the bar covers: from opening to closing or, if that is too long, from now or the morning. */
 function dayOf(/** @type {Date} */ from) {
@@ -30,8 +30,10 @@ function dayOf(/** @type {Date} */ from) {
   if (end - opens <= hoursMax * hour) {
     return { start: opens, end };
   }
-  const first = date(from) === date(libraryNow()) ? fullHour(libraryNow())
-    : moment(date(from), timeOfDay(from) < '07:00' ? '00:00' : '07:00').getTime();
+  const first =
+    date(from) === date(libraryNow())
+      ? fullHour(libraryNow())
+      : moment(date(from), timeOfDay(from) < '07:00' ? '00:00' : '07:00').getTime();
   const start = Math.max(first, opens, fullHour(from) - (hoursMax - 4) * hour);
   return { start, end: Math.min(start + hoursMax * hour, end) };
 }
@@ -45,8 +47,9 @@ let held;
 /** @param {PointerEvent} event @param {Day} day */
 function grab(event, day) {
   const later = [...possibleStarts().values()].flat();
-  const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...later]
-    .filter((each) => each.getTime() >= day.start && each.getTime() < day.end);
+  const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...later].filter(
+    (each) => each.getTime() >= day.start && each.getTime() < day.end,
+  );
   if (event.button === 0 && starts.length) {
     held = { day, x: event.clientX, starts, hasMoved: false };
     /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
@@ -73,7 +76,8 @@ function drag(event) {
   }
   const { day, x, starts } = held;
   const box = /** @type {Element} */ (event.currentTarget).getBoundingClientRect();
-  const [first, last] = [x, event.clientX].sort((one, other) => one - other)
+  const [first, last] = [x, event.clientX]
+    .sort((one, other) => one - other)
     .map((at) => day.start + Math.min(Math.max((at - box.left) / box.width, 0), 1) * (day.end - day.start));
   held.hasMoved ||= Math.abs(event.clientX - x) > tapPixels;
   if (held.hasMoved || event.type === 'pointerup') {
@@ -89,8 +93,9 @@ function drag(event) {
 function ticks(/** @type {Day} */ { start, end }) {
   const step = Math.ceil((end - start) / hour / ticksMax) * hour;
   const margin = (end - start) / 14;
-  return Array.from({ length: ticksMax + 1 }, (_, at) => fullHour(new Date(start + margin)) + hour + at * step)
-    .filter((at) => at < end - margin);
+  return Array.from({ length: ticksMax + 1 }, (_, at) => fullHour(new Date(start + margin)) + hour + at * step).filter(
+    (at) => at < end - margin,
+  );
 }
 
 /** Returns a time's position in per cent. @param {Day} day @param {number} at */
@@ -99,8 +104,9 @@ const positionOf = ({ start, end }, at) => Math.min(Math.max((100 * (at - start)
 /** Renders the hours that label one or more timelines. @param {Date} from */
 export function dayAxis(from) {
   const day = held?.day ?? dayOf(from);
-  return html`<svg class="axis" aria-hidden="true">${ticks(day).map((at) =>
-    svg`<text x=${`${positionOf(day, at)}%`} y="75%">${hourOf(new Date(at))}</text>`)}</svg>`;
+  return html`<svg class="axis" aria-hidden="true">${ticks(day).map(
+    (at) => svg`<text x=${`${positionOf(day, at)}%`} y="75%">${hourOf(new Date(at))}</text>`,
+  )}</svg>`;
 }
 
 /** @param {import('../page.js').Seat | undefined} seat @param {Date} from @param {Date} until */
@@ -120,8 +126,9 @@ export function dayBar(seat, from, until) {
   const part = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
   const taken = (seat ? takenOf(seat) : []).filter((each) => each.start < end && each.end > start);
-  const times = taken.map((each) => `${clock(new Date(Math.max(each.start, start)))} – `
-    + clock(new Date(Math.min(each.end, end)))).join(', ');
+  const times = taken
+    .map((each) => `${clock(new Date(Math.max(each.start, start)))} – ` + clock(new Date(Math.min(each.end, end))))
+    .join(', ');
   return html`
     <svg class="day" role="img" aria-hidden=${!seat}
         aria-label=${taken.length ? say('seats.day-taken', { times }) : say('seats.day-free')}>

@@ -48,8 +48,10 @@ export function offeringInstead(request) {
  * @param {Problem} refusal @param {Request} request @param {string} selection the user's selection when asking
  */
 async function offer(refusal, request, selection) {
-  const end = dependsOnEnd.test(refusal.reason) || (request.old && isTaken(refusal))
-    ? await latestEnd(refusal, request) : undefined;
+  const end =
+    dependsOnEnd.test(refusal.reason) || (request.old && isTaken(refusal))
+      ? await latestEnd(refusal, request)
+      : undefined;
   if (page.notice !== refusal.message || selection !== currentSelection()) {
     return;
   }
@@ -67,8 +69,8 @@ async function offer(refusal, request, selection) {
 }
 
 /** @param {Problem} refusal */
-const afterRenewal = ({ reason, details }) => (usedUp.test(reason) && page.tab === 'seats' && !page.desk
-  ? laterStart(time(details.possible_from_time)) : undefined);
+const afterRenewal = ({ reason, details }) =>
+  usedUp.test(reason) && page.tab === 'seats' && !page.desk ? laterStart(time(details.possible_from_time)) : undefined;
 
 /**
  * Finds the end by bisection, because only the server knows how much of a quota is left.
@@ -87,8 +89,8 @@ async function latestEnd(refusal, { wanted, old, ends: given }) {
       refused = middle;
     }
   }
-  const isUnchanged = old && old.seat_id === wanted.seat_id && +time(old.start_time) === +from
-    && +time(old.end_time) === +ends[allowed];
+  const isUnchanged =
+    old && old.seat_id === wanted.seat_id && +time(old.start_time) === +from && +time(old.end_time) === +ends[allowed];
   return isUnchanged ? undefined : ends[allowed];
 }
 
@@ -100,8 +102,12 @@ async function latestEnd(refusal, { wanted, old, ends: given }) {
 function mayChange(old, wanted, { reason, details }) {
   const [start, end] = [+wanted.start_time, +wanted.end_time];
   if (!usedUp.test(reason)) {
-    return end <= (details.start_time ? +time(details.start_time) - Number(details.gap_minutes ?? 0) * minute
-      : start + Number(details.minutes_max ?? 0) * minute);
+    return (
+      end
+      <= (details.start_time
+        ? +time(details.start_time) - Number(details.gap_minutes ?? 0) * minute
+        : start + Number(details.minutes_max ?? 0) * minute)
+    );
   }
   // Only the end of the quota's period is known. Any period other than a day is taken to be at least a week long.
   const beforeRenewal = +time(details.possible_from_time) - +time(old.start_time);
@@ -112,5 +118,8 @@ function mayChange(old, wanted, { reason, details }) {
 }
 
 /** @param {Wanted} wanted */
-const isAllowed = (wanted) => ask('/v1/reservations', { verb: 'POST', body: { ...wanted, validate_only: true } })
-  .then(() => true, (error) => (error instanceof Problem && !error.isTemporary ? false : Promise.reject(error)));
+const isAllowed = (wanted) =>
+  ask('/v1/reservations', { verb: 'POST', body: { ...wanted, validate_only: true } }).then(
+    () => true,
+    (error) => (error instanceof Problem && !error.isTemporary ? false : Promise.reject(error)),
+  );

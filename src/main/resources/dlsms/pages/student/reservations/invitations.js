@@ -17,11 +17,12 @@ import { laterDates } from './card.js';
 const checkInMillis = 15 * 60_000;
 
 /** @param {Reservation} invitation @param {boolean} accept */
-const answer = (invitation, accept, wholeSeries = false) => act(async () => {
-  const body = { accept, ...(wholeSeries && { whole_series: true }) };
-  await ask(`/v1/reservations/${invitation.id}:answer`, { verb: 'POST', body });
-  return accept ? say('invitation.accepted') : say('invitation.declined');
-});
+const answer = (invitation, accept, wholeSeries = false) =>
+  act(async () => {
+    const body = { accept, ...(wholeSeries && { whole_series: true }) };
+    await ask(`/v1/reservations/${invitation.id}:answer`, { verb: 'POST', body });
+    return accept ? say('invitation.accepted') : say('invitation.declined');
+  });
 
 /**
  * Returns one card for each invitation or series of invitations.
@@ -37,16 +38,22 @@ export function invitations(isWanted = () => true) {
 }
 
 /** @param {Reservation} invitation */
-const titleOf = (invitation) => say('room.when', {
-  seat: invitation.seat_label || String(invitation.seat_id),
-  when: period(time(invitation.start_time), time(invitation.end_time)),
-});
+const titleOf = (invitation) =>
+  say('room.when', {
+    seat: invitation.seat_label || String(invitation.seat_id),
+    when: period(time(invitation.start_time), time(invitation.end_time)),
+  });
 
 /** @param {Reservation} invitation */
 function status({ party }) {
   const given = party?.guests[0]?.answer;
-  return given === 'CONFIRMED' ? say('invitation.accepted') : given === 'DECLINED' ? say('invitation.declined')
-    : party?.confirm_deadline ? say('invitation.answer-by', { time: dueAt(party.confirm_deadline) }) : nothing;
+  return given === 'CONFIRMED'
+    ? say('invitation.accepted')
+    : given === 'DECLINED'
+      ? say('invitation.declined')
+      : party?.confirm_deadline
+        ? say('invitation.answer-by', { time: dueAt(party.confirm_deadline) })
+        : nothing;
 }
 
 /** The buttons answer for all dates while none has an answer, and otherwise for the next date. */
@@ -57,7 +64,10 @@ function card(/** @type {Reservation[]} */ series) {
   const from = say('invitation.title', { name: invitation.user_name ?? '' });
   const title = titleOf(invitation);
   const isThere = invitation.status === 'CHECKED_IN' && !invitation.away;
-  const mayCheckIn = given === 'CONFIRMED' && !isThere && !isPending(invitation)
+  const mayCheckIn =
+    given === 'CONFIRMED'
+    && !isThere
+    && !isPending(invitation)
     && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInMillis;
   return html`
     <section class="card invitation" aria-label=${`${from}: ${title}`}>
@@ -65,18 +75,36 @@ function card(/** @type {Reservation[]} */ series) {
         <p>${from}</p>
         <small>${whereIs(invitation)}</small>
         <p class=${given === 'CONFIRMED' ? 'done' : 'small'}>${status(invitation)}</p>
-        ${isThere ? html`<small>${say('invitation.checked-in')}</small>`
-    : isPending(invitation) ? html`<small>${say('invitation.pending')}</small>`
-      : given === 'CONFIRMED' ? html`<small>${say('invitation.one-checks-in')}</small>` : nothing}</div>
-      ${mayCheckIn ? html`
+        ${
+          isThere
+            ? html`<small>${say('invitation.checked-in')}</small>`
+            : isPending(invitation)
+              ? html`<small>${say('invitation.pending')}</small>`
+              : given === 'CONFIRMED'
+                ? html`<small>${say('invitation.one-checks-in')}</small>`
+                : nothing
+        }</div>
+      ${
+        mayCheckIn
+          ? html`
         <button class="main" @click=${() => change([invitation], 'checkIn')}>
-          ${say('mine.check-in')}</button>` : nothing}
-      ${given === 'CONFIRMED' ? nothing : html`
+          ${say('mine.check-in')}</button>`
+          : nothing
+      }
+      ${
+        given === 'CONFIRMED'
+          ? nothing
+          : html`
         <button class="main" @click=${() => answer(invitation, true, isWhole)}>
-          ${say(isWhole ? 'invitation.accept-all' : 'invitation.accept')}</button>`}
-      ${given === 'DECLINED' ? nothing : html`
+          ${say(isWhole ? 'invitation.accept-all' : 'invitation.accept')}</button>`
+      }
+      ${
+        given === 'DECLINED'
+          ? nothing
+          : html`
         <button class="decline" @click=${() => answer(invitation, false, isWhole)}>
-          ${say(isWhole ? 'invitation.decline-all' : 'invitation.decline')}</button>`}
+          ${say(isWhole ? 'invitation.decline-all' : 'invitation.decline')}</button>`
+      }
       ${refusalSlot(`invitation-${invitation.id}`)}
       ${laterDates(later, status)}
     </section>`;

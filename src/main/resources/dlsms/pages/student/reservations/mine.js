@@ -19,7 +19,9 @@ import { waits } from './waits.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 
 const become = /** @type {const} */ ({
-  COMPLETED: 'mine.was-completed', CANCELLED: 'mine.was-cancelled', NO_SHOW: 'mine.was-no-show',
+  COMPLETED: 'mine.was-completed',
+  CANCELLED: 'mine.was-cancelled',
+  NO_SHOW: 'mine.was-no-show',
 });
 
 /**
@@ -28,8 +30,11 @@ const become = /** @type {const} */ ({
  * @type {Record<string, import('../../words.js').Text>}
  */
 const causes = {
-  CANCELLED: 'mine.was-cancelled-by-library', APPROVAL_REFUSED: 'mine.was-not-approved',
-  NOT_APPROVED: 'mine.was-not-approved', NOT_CONFIRMED: 'mine.was-not-confirmed', STAYED_AWAY: 'mine.was-released',
+  CANCELLED: 'mine.was-cancelled-by-library',
+  APPROVAL_REFUSED: 'mine.was-not-approved',
+  NOT_APPROVED: 'mine.was-not-approved',
+  NOT_CONFIRMED: 'mine.was-not-confirmed',
+  STAYED_AWAY: 'mine.was-released',
 };
 
 /** What the user had read on opening the page. Later notices stay at the top until they leave it. */
@@ -52,13 +57,15 @@ function linked() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStay();
   const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
   const past = (pastRead().value ?? []).filter(isLinked);
-  return cards.length || past.length ? html`
+  return cards.length || past.length
+    ? html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${asOf()}
       ${cards.length ? cards : html`<ul class="plain">${past.map(over)}</ul>`}
       <button class="wide" @click=${() => go('mine')}>${say('mine.all')}</button>
-    </main>` : undefined;
+    </main>`
+    : undefined;
 }
 
 export const mineTab = () => linked() ?? everything();
@@ -79,17 +86,25 @@ function everything() {
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${asOf()}
-      ${fresh.length ? html`
-        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>` : nothing}
+      ${
+        fresh.length
+          ? html`
+        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>`
+          : nothing
+      }
       ${waits(page.waiting.filter((each) => each.held))}
       ${cardsOf(page.mine.filter(isToday))}
       ${invited}
       ${cardsOf(page.mine.filter((each) => !isToday(each)))}
       ${waits(page.waiting.filter((each) => !each.held))}
       ${entered}
-      ${page.mine.length || page.waiting.length || invited.length || entered.length ? nothing : html`
+      ${
+        page.mine.length || page.waiting.length || invited.length || entered.length
+          ? nothing
+          : html`
         <p>${say('mine.none')}</p>
-        <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
+        <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`
+      }
       ${loanEntry()}
       ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older, closed)}` : nothing}
       ${past.length ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(over)}</ul>` : nothing}
@@ -102,10 +117,12 @@ const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 
 /** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link closedAt} */
 const noticeList = (notices, closed) => html`
-  <ul class="plain news">${notices.slice(0, noticesMax).map((each) => html`
+  <ul class="plain news">${notices.slice(0, noticesMax).map(
+    (each) => html`
     <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
       ${sentence(each, seatAndArea(each.seat_id))}
-      ${closed.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`)}</ul>`;
+      ${closed.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`,
+  )}</ul>`;
 
 /** @param {Reservation} reservation */
 function over({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {

@@ -25,8 +25,8 @@ export const tooSmall = (seat) =>
  * Without a party, a desk's reservation doesn't move to a room, and no reservation moves to where guests are required.
  * @param {Reservation} own @param {Seat} seat
  */
-const suits = (own, seat) => (own.party ? hasSpace(seat, own)
-  : peopleMin(rulesThen()) === 1 && (own.group_room || !isRoom(seat)));
+const suits = (own, seat) =>
+  own.party ? hasSpace(seat, own) : peopleMin(rulesThen()) === 1 && (own.group_room || !isRoom(seat));
 
 /**
  * Returns the end of a further reservation that is possible, or else the reservation that would have to move. A current
@@ -53,8 +53,10 @@ export function resolveOverlap(seat, from, until) {
 /** Whether the seat is free for the rest of a reservation. @param {Reservation} old @param {Seat} seat */
 export function canMove(old, seat) {
   const until = time(old.end_time);
-  return suits(old, seat)
-    && standing(seat, { from: fromNow(time(old.start_time)), until, closing: until }, []).kind === 'free';
+  return (
+    suits(old, seat)
+    && standing(seat, { from: fromNow(time(old.start_time)), until, closing: until }, []).kind === 'free'
+  );
 }
 
 /**
@@ -64,10 +66,17 @@ export function canMove(old, seat) {
 export function moveOffer(old, seat, text = say('seats.move', called(seat.id))) {
   const [start, end] = [time(old.start_time), time(old.end_time)];
   return html`
-    <p class="has-other">${start > libraryNow()
-    ? say('seats.said-reserved', { ...called(old.seat_id), when: period(start, end) })
-    : say('desk.has-other', { ...called(old.seat_id), time: ending(end) })}</p>
-    ${canMove(old, seat) ? html`${approvalWarning(old)}
+    <p class="has-other">${
+      start > libraryNow()
+        ? say('seats.said-reserved', { ...called(old.seat_id), when: period(start, end) })
+        : say('desk.has-other', { ...called(old.seat_id), time: ending(end) })
+    }</p>
+    ${
+      canMove(old, seat)
+        ? html`${approvalWarning(old)}
       <button class="main wide move" @click=${() => moveTo(old, seat)}>${text}</button>`
-    : hasSpace(seat, old) ? nothing : tooSmall(seat)}`;
+        : hasSpace(seat, old)
+          ? nothing
+          : tooSmall(seat)
+    }`;
 }

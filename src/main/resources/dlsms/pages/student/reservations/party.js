@@ -19,7 +19,9 @@ const peopleMax = 1_000;
 const answerCharsMax = 200;
 
 const answers = /** @type {const} */ ({
-  INVITED: 'party.invited', CONFIRMED: 'party.confirmed', DECLINED: 'party.declined',
+  INVITED: 'party.invited',
+  CONFIRMED: 'party.confirmed',
+  DECLINED: 'party.declined',
 });
 
 /** @param {BookingRules} rules */
@@ -34,20 +36,25 @@ export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(rules) >
 
 /** @param {BookingRules} rules */
 export const approvalHint = (rules) =>
-  (rules.approval_hours ? html`<p class="small">${say('party.needs-approval')}</p>` : nothing);
+  rules.approval_hours ? html`<p class="small">${say('party.needs-approval')}</p>` : nothing;
 
 /**
  * Warns that an approval applies only to the current room and time.
  * @param {import('../page.js').Reservation} old the reservation that would be moved
  */
 export const approvalWarning = ({ party }) =>
-  (party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing);
+  party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing;
 
 /** @param {HTMLFormElement} form @returns {People} */
 function typedIn(form) {
   const data = new FormData(form);
-  const guests = [...new Set(String(data.get('guests')).split(/[\n,;，；、]/).map((each) => each.trim()))]
-    .filter(Boolean);
+  const guests = [
+    ...new Set(
+      String(data.get('guests'))
+        .split(/[\n,;，；、]/)
+        .map((each) => each.trim()),
+    ),
+  ].filter(Boolean);
   const people = Math.max(Number(data.get('people')), guests.length + 1);
   return { people, guests, room_answer: form.room_answer?.value || undefined };
 }
@@ -82,13 +89,16 @@ export function peopleForm({ seat, rules, known }, button, send) {
       <label>${say('party.guests')}
         <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${needed > 0}
           @input=${countGuests} .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
-      <p class="small">${needed ? count('rule.confirm', needed)
-    : say('party.guests-optional')}</p>
-      ${rules.room_question ? html`
+      <p class="small">${needed ? count('rule.confirm', needed) : say('party.guests-optional')}</p>
+      ${
+        rules.room_question
+          ? html`
         <label class="room-question"><bdi>${rules.room_question}</bdi>
           <input name="room_answer" dir="auto" maxlength=${answerCharsMax} autocomplete="off"
             value=${known?.room_answer ?? ''} aria-description=${say('party.answer-optional')}></label>
-        <p class="small">${say('party.answer-optional')}</p>` : nothing}
+        <p class="small">${say('party.answer-optional')}</p>`
+          : nothing
+      }
       <button class="main wide">${button}</button>
     </form>`;
 }
@@ -103,11 +113,12 @@ function toggle({ id }) {
 }
 
 /** @param {Reservation} reservation @param {People} people */
-const save = (reservation, people) => act(async () => {
-  await ask(`/v1/reservations/${reservation.id}:setParty`, { verb: 'POST', body: people });
-  changing = undefined;
-  return say('party.said-saved');
-});
+const save = (reservation, people) =>
+  act(async () => {
+    await ask(`/v1/reservations/${reservation.id}:setParty`, { verb: 'POST', body: people });
+    changing = undefined;
+    return say('party.said-saved');
+  });
 
 /**
  * Describes the confirmations and approval that a reservation is still waiting for.
@@ -117,8 +128,7 @@ export function waitsFor({ party }) {
   const confirmed = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
   const missing = (party?.confirmations_needed ?? 0) - confirmed;
   return [
-    party?.confirm_deadline
-      && count('party.waits', missing, { time: dueAt(party.confirm_deadline) }),
+    party?.confirm_deadline && count('party.waits', missing, { time: dueAt(party.confirm_deadline) }),
     party?.approval_deadline && say('party.waits-approval', { time: dueAt(party.approval_deadline) }),
     party?.approved && say('party.approved'),
   ].filter(Boolean);
@@ -143,14 +153,33 @@ export function partyOf(reservation) {
   const known = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
     <div class="party detail">
-      ${reservation.room_answer ? html`
-        <small class="room-answer">${say('party.answer', { answer: reservation.room_answer })}</small>` : nothing}
+      ${
+        reservation.room_answer
+          ? html`
+        <small class="room-answer">${say('party.answer', { answer: reservation.room_answer })}</small>`
+          : nothing
+      }
       ${guests.length ? html`<ul>${guests.map(guestLine)}</ul>` : nothing}
-      ${isShared ? html`<div class="row">
+      ${
+        isShared
+          ? html`<div class="row">
         <small class="grow">${say('party.count', { count: people })}</small>
-        ${page.asOf ? nothing : html`<button class="quiet" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
-          ${say('party.change')}</button>`}</div>` : nothing}
-      ${isOpen ? peopleForm({ seat, rules: { ...rulesAt(reservation), room_question: '' }, known }, say('party.save'),
-    (typed) => save(reservation, typed)) : nothing}
+        ${
+          page.asOf
+            ? nothing
+            : html`<button class="quiet" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
+          ${say('party.change')}</button>`
+        }</div>`
+          : nothing
+      }
+      ${
+        isOpen
+          ? peopleForm(
+              { seat, rules: { ...rulesAt(reservation), room_question: '' }, known },
+              say('party.save'),
+              (typed) => save(reservation, typed),
+            )
+          : nothing
+      }
     </div>`;
 }

@@ -21,7 +21,8 @@ const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
  */
 function seatsMax(seats) {
   const { seats_at_a_time_max: atOnce = togetherMax, open_reservations_max: open = togetherMax } = rulesThen();
-  return page.changing || drawThen() ? 1
+  return page.changing || drawThen()
+    ? 1
     : Math.min(togetherMax, atOnce, open, seats.filter((each) => !isRoom(each)).length);
 }
 
@@ -39,32 +40,49 @@ export function togetherFilter(seats) {
     page.chosen = undefined;
     show();
   };
-  return most > 1 ? html`
+  return most > 1
+    ? html`
     <select class="chip together" aria-label=${say('several.seats')} @change=${choose}>
-      ${Array.from({ length: most }, (_, at) => html`<option value=${at + 1} .selected=${at + 1 === wanted}>
-        ${at ? say('several.together', { count: at + 1 }) : say('several.alone')}</option>`)}
-    </select>` : nothing;
+      ${Array.from(
+        { length: most },
+        (_, at) => html`<option value=${at + 1} .selected=${at + 1 === wanted}>
+        ${at ? say('several.together', { count: at + 1 }) : say('several.alone')}</option>`,
+      )}
+    </select>`
+    : nothing;
 }
 
 /** Returns the week counts that the rules allow for the chosen start. */
 function possibleWeeks() {
   const { ahead_days_max: days = 366, ahead_hours_max: hours = Infinity, open_reservations_max: open } = rulesThen();
   const { start } = page;
-  return weekChoices.filter((weeks) => start && !page.changing && weeks * page.together <= (open ?? Infinity)
-    && daysAfter(date(start), 7 * (weeks - 1)) <= daysAfter(date(libraryNow()), days)
-    && start.getTime() - libraryNow().getTime() + (weeks - 1) * 168 * 3.6e6 <= hours * 3.6e6);
+  return weekChoices.filter(
+    (weeks) =>
+      start
+      && !page.changing
+      && weeks * page.together <= (open ?? Infinity)
+      && daysAfter(date(start), 7 * (weeks - 1)) <= daysAfter(date(libraryNow()), days)
+      && start.getTime() - libraryNow().getTime() + (weeks - 1) * 168 * 3.6e6 <= hours * 3.6e6,
+  );
 }
 
 export const weeksWanted = () => (page.weeks > 1 && possibleWeeks().includes(page.weeks) ? page.weeks : 1);
 
 export function weeksChoice() {
   const [all, wanted] = [possibleWeeks(), weeksWanted()];
-  return all.length ? html`
+  return all.length
+    ? html`
     <select name="weeks" aria-label=${say('several.repeat')}
-        @change=${(/** @type {Event} */ event) => { page.weeks = number(event); show(); }}>
-      ${[1, ...all].map((count) => html`<option value=${count} .selected=${count === wanted}>
-        ${count > 1 ? say('several.weeks', { count }) : say('several.once')}</option>`)}
-    </select>` : nothing;
+        @change=${(/** @type {Event} */ event) => {
+          page.weeks = number(event);
+          show();
+        }}>
+      ${[1, ...all].map(
+        (count) => html`<option value=${count} .selected=${count === wanted}>
+        ${count > 1 ? say('several.weeks', { count }) : say('several.once')}</option>`,
+      )}
+    </select>`
+    : nothing;
 }
 
 /**
@@ -76,7 +94,8 @@ export function weeksChoice() {
  */
 export function weekly(seats, from, until) {
   const later = (/** @type {Date} */ at, /** @type {number} */ week) =>
-    (week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at);
-  return Array.from({ length: weeksWanted() }, (_, week) => seats.map(({ id }) =>
-    ({ seat_id: id, start_time: later(from, week), end_time: later(until, week) }))).flat();
+    week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at;
+  return Array.from({ length: weeksWanted() }, (_, week) =>
+    seats.map(({ id }) => ({ seat_id: id, start_time: later(from, week), end_time: later(until, week) })),
+  ).flat();
 }

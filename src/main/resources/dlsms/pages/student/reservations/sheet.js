@@ -58,20 +58,36 @@ export function sheet(group, wish, area, restriction) {
       <div class="row">
         <div class="grow"><h2>${title}</h2><small>${about}</small>
           ${isOpen && seat.note ? html`<p class="small">${seat.note}</p>` : nothing}</div>
-        ${isOpen ? html`${star(seat.id ?? 0)}
+        ${
+          isOpen
+            ? html`${star(seat.id ?? 0)}
           <button class="quiet close" aria-label=${say('seats.close')}
-            @click=${() => { page.chosen = undefined; show(); }}>✕</button>`
-    : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`}
+            @click=${() => {
+              page.chosen = undefined;
+              show();
+            }}>✕</button>`
+            : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`
+        }
       </div>
       ${isOpen ? aboutRoom(seat) : nothing}
-      ${isOpen ? html`<div class="row bar"><div class="grow">
+      ${
+        isOpen
+          ? html`<div class="row bar"><div class="grow">
         ${dayBar(seat, wish.from, isFree ? until : wish.from)}${dayAxis(wish.from)}</div>
-        <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
+        <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>`
+          : nothing
+      }
       ${isLost && !isBarred ? neighbour(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
-      ${isBarred ? html`<p class="barred">${restriction}</p>`
-    : isFree ? reserveButton(seats, wish.from, fitted, isOpen)
-    : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? waitFor(seat, wish) : nothing}
+      ${
+        isBarred
+          ? html`<p class="barred">${restriction}</p>`
+          : isFree
+            ? reserveButton(seats, wish.from, fitted, isOpen)
+            : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen())
+              ? waitFor(seat, wish)
+              : nothing
+      }
     </section>`;
 }
 
@@ -80,16 +96,25 @@ export function sheet(group, wish, area, restriction) {
  * @param {Seat} seat @param {Wish} wish
  */
 export function waitFor({ id }, { from, until }) {
-  const entry = page.waiting.find((each) => each.seat_id === id
-    && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until));
-  return entry ? waits([entry]) : html`
+  const entry = page.waiting.find(
+    (each) =>
+      each.seat_id === id && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until),
+  );
+  return entry
+    ? waits([entry])
+    : html`
     <button class="wide wait" @click=${() => wait(from, until, id)}>${say('seats.wait-this', called(id))}</button>`;
 }
 
 /** Renders a warning if the seat has an open report. @param {Seat} seat @param {Date} from */
-export const reportNote = (seat, from) => (isReported(seat, from) ? html`<p class="alert seat-report" role="status">
-  ${say(`problem.reported-${/** @type {'BROKEN'} */ (seat.report?.kind)}`,
-    { ...called(seat.id), time: clock(time(seat.report?.create_time)) })}</p>` : nothing);
+export const reportNote = (seat, from) =>
+  isReported(seat, from)
+    ? html`<p class="alert seat-report" role="status">
+  ${say(`problem.reported-${/** @type {'BROKEN'} */ (seat.report?.kind)}`, {
+    ...called(seat.id),
+    time: clock(time(seat.report?.create_time)),
+  })}</p>`
+    : nothing;
 
 /** @param {Seat} seat */
 export function openSheet({ id }) {
@@ -98,7 +123,7 @@ export function openSheet({ id }) {
 }
 
 const weeksNote = () =>
-  (weeksWanted() > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeksWanted() })}</p>` : nothing);
+  weeksWanted() > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeksWanted() })}</p>` : nothing;
 
 /**
  * Renders the button that reserves the suggested room, where the rules require no guests. If the library asks a
@@ -124,15 +149,24 @@ export function anySheet(group, wish, free) {
   const { from } = wish;
   const until = new Date(Math.min(...group.map(({ now }) => +endAt(wish, now))));
   const count = group.length;
-  const send = () => reserveAny(
-    { start_time: from, end_time: until, preferences: preferences(free, count), together: count },
-    weekly(group.map((each) => each.seat), from, until));
+  const send = () =>
+    reserveAny(
+      { start_time: from, end_time: until, preferences: preferences(free, count), together: count },
+      weekly(
+        group.map((each) => each.seat),
+        from,
+        until,
+      ),
+    );
   const kind = count > 1 ? 'together' : 'seat';
   return html`
     <section class="sheet any" aria-label=${say('any.title')}>
       ${approvalHint(rulesThen())}
-      <button class="main wide" @click=${send}>${page.start ? say(`any.${kind}`, { count, when: period(from, until) })
-    : say(`any.${kind}-now`, { count, time: ending(until) })}</button>
+      <button class="main wide" @click=${send}>${
+        page.start
+          ? say(`any.${kind}`, { count, when: period(from, until) })
+          : say(`any.${kind}-now`, { count, time: ending(until) })
+      }</button>
       <p class="small">${say(!free.length ? 'any.other-area' : page.isList.desks ? 'any.or-list' : 'any.or-plan')}</p>
     </section>`;
 }
@@ -156,7 +190,10 @@ export const waitingSheet = () => html`
 /** @param {number} seat */
 function star(seat) {
   const isLiked = isFavourite(seat);
-  return html`<button class="quiet star" aria-pressed=${isLiked} @click=${() => { toggleFavourite(seat); show(); }}>
+  return html`<button class="quiet star" aria-pressed=${isLiked} @click=${() => {
+    toggleFavourite(seat);
+    show();
+  }}>
     <span aria-hidden="true">${isLiked ? '★' : '☆'}</span> ${say('seats.favourite')}</button>`;
 }
 
@@ -166,7 +203,9 @@ function changeButton(old, seat, from, until) {
     return tooSmall(seat);
   }
   const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
-  return isSame ? html`<p>${say('change.how')}</p>` : html`
+  return isSame
+    ? html`<p>${say('change.how')}</p>`
+    : html`
     ${approvalWarning(old)}
     <button class="main wide" @click=${() => moveTo(old, seat, { start_time: from, end_time: until })}>
       ${say('change.to', { when: period(from, until) })}</button>`;
@@ -191,8 +230,9 @@ function reserveButton(seats, from, { until, old }, isOpen) {
   }
   if (isSittingOnly(rules)) {
     return html`
-      <button class="main wide" @click=${() => sitDown(seat, until)}>${
-        say('desk.sit', { time: ending(until) })}</button>
+      <button class="main wide" @click=${() => sitDown(seat, until)}>${say('desk.sit', {
+        time: ending(until),
+      })}</button>
       <p class="small">${say('desk.at-once')}</p>`;
   }
   if (isShared && !isOpen) {
@@ -200,14 +240,18 @@ function reserveButton(seats, from, { until, old }, isOpen) {
       ${say('party.begin')}</button>`;
   }
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
-  const text = page.start ? say('seats.reserve', { when: period(from, until) })
+  const text = page.start
+    ? say('seats.reserve', { when: period(from, until) })
     : say('seats.reserve-now', { time: ending(until) });
   const send = (/** @type {import('./party.js').People | undefined} */ people) =>
     reserveAll(weekly(seats, from, until), people);
   return html`
     ${approvalHint(rules)}
     ${weeksNote()}
-    ${isShared ? peopleForm({ seat, rules }, text, send)
-    : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`}
+    ${
+      isShared
+        ? peopleForm({ seat, rules }, text, send)
+        : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`
+    }
     <p class="small">${say('seats.check-in-by', { ...called(seat.id), time: clock(deadline(by)) })}</p>`;
 }

@@ -27,7 +27,7 @@ export const daysAfter = (day, days) =>
  * @returns {string}
  */
 export const firstOn = (day, weekdays) =>
-  (!weekdays?.length || weekdays.includes(weekdayOf(day)) ? day : firstOn(daysAfter(day, 1), weekdays));
+  !weekdays?.length || weekdays.includes(weekdayOf(day)) ? day : firstOn(daysAfter(day, 1), weekdays);
 
 /**
  * Whether every start is either too late or too early to reserve, so that users can only sit down.
@@ -39,10 +39,11 @@ export const isSittingOnly = (rules) => Boolean(rules.only_for_now && rules.rese
  * Returns the slots that begin on a day, in order. An end at or before its start time falls on the next day.
  * @param {BookingRules} rules @param {string} day
  */
-export const slotsOn = (rules, day) => items(rules.slots).map((each) => {
-  const [from, until] = each.split('-');
-  return { start: moment(day, from), end: moment(until > from ? day : daysAfter(day, 1), until) };
-});
+export const slotsOn = (rules, day) =>
+  items(rules.slots).map((each) => {
+    const [from, until] = each.split('-');
+    return { start: moment(day, from), end: moment(until > from ? day : daysAfter(day, 1), until) };
+  });
 
 /**
  * Returns the end times of the slot that contains `from` and of all slots that follow it back to back.
@@ -71,7 +72,8 @@ export function possibleEnds(rules, from) {
   if (rules.slots) {
     return slotEnds(rules, from);
   }
-  return step === 1 ? undefined
+  return step === 1
+    ? undefined
     : Array.from({ length: Math.floor(dayMinutes / step) }, (_, at) => from.getTime() + (at + 1) * step * minute);
 }
 

@@ -33,7 +33,8 @@ export function ofDay(day, step) {
   if (isUsual) {
     return all.map((minutes) => new Date(midnight + minutes * minute));
   }
-  return all.flatMap((minutes) => { // skip times lost to a daylight saving change
+  return all.flatMap((minutes) => {
+    // skip times lost to a daylight saving change
     const text = new Date(minutes * minute).toISOString().slice(11, 16);
     const start = moment(day, text);
     return timeOfDay(start) === text ? [start] : [];
@@ -45,7 +46,8 @@ function slotStarts(day, rules, openings) {
   const slots = [daysAfter(day, -1), day].flatMap((each) => slotsOn(rules, each));
   const late = openings.filter((opens) => slots.some(({ start, end }) => start < opens && opens < end));
   return [...slots.map((each) => each.start), ...late]
-    .filter((start) => date(start) === day).sort((one, other) => one.getTime() - other.getTime());
+    .filter((start) => date(start) === day)
+    .sort((one, other) => one.getTime() - other.getTime());
 }
 
 /**
@@ -55,7 +57,8 @@ function slotStarts(day, rules, openings) {
  * @param {BookingRules} rules
  * @param {Date} now
  */
-const isReservable = (opened, day, rules, now) => !rules.only_for_now
+const isReservable = (opened, day, rules, now) =>
+  !rules.only_for_now
   && opened <= daysAfter(date(now), rules.ahead_days_max ?? 366)
   && day >= daysAfter(date(now), rules.reserve_before_days ?? 0);
 

@@ -19,9 +19,16 @@ export function undoBar() {
   return html`
     <section class="undo row" aria-label=${say('undo.title')}>
       <p class="grow" id="undone">${undo.text}${isGone ? html`<br>${say('undo.offered')}` : nothing}</p>
-      ${isGone ? nothing : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.asOf}
-        @click=${undo.act}>${say('undo.act')}</button>`}
+      ${
+        isGone
+          ? nothing
+          : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.asOf}
+        @click=${undo.act}>${say('undo.act')}</button>`
+      }
       <button class="quiet" aria-label=${say('seats.close')}
-        @click=${() => { page.undo = undefined; show(); }}>✕</button>
+        @click=${() => {
+          page.undo = undefined;
+          show();
+        }}>✕</button>
     </section>`;
 }

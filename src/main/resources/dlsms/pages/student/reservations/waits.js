@@ -48,15 +48,21 @@ function offer(entry) {
   const answerBy = time(entry.offer_end_time);
   return html`
     <section class="card offer urgent" aria-label=${say('waiting.offer-title', seat)}>
-      <div class="grow"><h2>${from > libraryNow()
-    ? say('waiting.offer-later', { ...seat, when: period(from, until) })
-    : say('waiting.offer', { ...seat, time: ending(until) })}</h2>
+      <div class="grow"><h2>${
+        from > libraryNow()
+          ? say('waiting.offer-later', { ...seat, when: period(from, until) })
+          : say('waiting.offer', { ...seat, time: ending(until) })
+      }</h2>
         ${placeOf(entry)}
         <small>${say('waiting.answer-by', { time: dueAt(entry.offer_end_time), left: left(answerBy) })}</small></div>
-      ${seat.context || asksForPeople(room, rules)
-    ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) => reserve({ id }, from, until, people))
-    : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
-        ${say('waiting.take', seat)}</button>`}
+      ${
+        seat.context || asksForPeople(room, rules)
+          ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>
+              reserve({ id }, from, until, people),
+            )
+          : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
+        ${say('waiting.take', seat)}</button>`
+      }
       <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
       ${waitsNote()}
       ${refusalSlot(`wait-${entry.id}`)}
@@ -82,7 +88,8 @@ function offeredTime(entry) {
   }
   const wish = wanted();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
-  const held = page.live?.seats.get(entry.offered_seat_id ?? 0)?.taken
-    ?.find((each) => each.offered && time(each.start_time) < until && time(each.end_time) > from);
+  const held = page.live?.seats
+    .get(entry.offered_seat_id ?? 0)
+    ?.taken?.find((each) => each.offered && time(each.start_time) < until && time(each.end_time) > from);
   return { from, until: held && time(held.end_time) < until ? time(held.end_time) : until };
 }

@@ -33,9 +33,18 @@ function choose({ seat }) {
  */
 export function neighbour({ seat }, wish, area) {
   const { old } = resolveOverlap(seat, wish.from, wish.until);
-  const next = nearestTo(seat, area.filter((each) => each.fits && each.now.kind === 'free'
-    && !isReported(each.seat, wish.from) && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)
-    && (!old || canMove(old, each.seat))));
+  const next = nearestTo(
+    seat,
+    area.filter(
+      (each) =>
+        each.fits
+        && each.now.kind === 'free'
+        && !isReported(each.seat, wish.from)
+        && each.seat.id !== seat.id
+        && isRoom(each.seat) === isRoom(seat)
+        && (!old || canMove(old, each.seat)),
+    ),
+  );
   if (!next) {
     return nothing;
   }
@@ -44,8 +53,14 @@ export function neighbour({ seat }, wish, area) {
   }
   const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
   const { until } = resolveOverlap(next.seat, wish.from, endAt(wish, next.now));
-  const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
-    || isSittingOnly(rulesThen()) ? choose(next) : reserve(next.seat, wish.from, until));
+  const take = () =>
+    asksForPeople(next.seat, rulesThen())
+    || page.changing
+    || page.together > 1
+    || page.weeks > 1
+    || isSittingOnly(rulesThen())
+      ? choose(next)
+      : reserve(next.seat, wish.from, until);
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
 }
 
@@ -65,12 +80,15 @@ function later(from) {
  */
 function inThisArea(wish, fitting) {
   const end = (/** @type {Shown} */ { now }) => now.until?.getTime() ?? Infinity;
-  const [longest] = fitting.filter((each) => each.now.kind === 'short' && !isReported(each.seat, wish.from))
+  const [longest] = fitting
+    .filter((each) => each.now.kind === 'short' && !isReported(each.seat, wish.from))
     .sort((one, other) => end(other) - end(one));
   if (longest && canHave(longest, wish)) {
     return html`<button class="main" @click=${() => choose(longest)}>
-      ${say('out.shorter', { ...called(longest.seat.id),
-    time: ending(endAt(wish, longest.now), wish.from) })}</button>`;
+      ${say('out.shorter', {
+        ...called(longest.seat.id),
+        time: ending(endAt(wish, longest.now), wish.from),
+      })}</button>`;
   }
   const first = Math.min(...fitting.filter((each) => each.now.kind === 'taken').map(end));
   return first < wish.closing.getTime()
@@ -92,8 +110,10 @@ function inAnotherArea(wish) {
     }
   }
   const [area, number] = [...free].sort((one, other) => other[1] - one[1])[0] ?? [];
-  return area && number ? html`<button @click=${() => watchArea(area)}>
-    ${count('seats.there', number, { area: areaName(area) })}</button>` : nothing;
+  return area && number
+    ? html`<button @click=${() => watchArea(area)}>
+    ${count('seats.there', number, { area: areaName(area) })}</button>`
+    : nothing;
 }
 
 /**
@@ -103,12 +123,23 @@ function inAnotherArea(wish) {
  * @param {boolean} offersAreas false if the main button already looks in other areas
  */
 export const noneFree = (wish, seats, offersAreas) => html`
-  <div class="none">${wish.closing < wish.until ? later(wish.closing) : html`
-    ${inThisArea(wish, seats.filter((each) => each.fits))}
+  <div class="none">${
+    wish.closing < wish.until
+      ? later(wish.closing)
+      : html`
+    ${inThisArea(
+      wish,
+      seats.filter((each) => each.fits),
+    )}
     ${offersAreas ? inAnotherArea(wish) : nothing}
-    ${page.waiting.length ? nothing : html`
+    ${
+      page.waiting.length
+        ? nothing
+        : html`
       <button class="wait" @click=${() => wait(wish.from, wish.until)}>
-        ${say('seats.wait', kindOf(seats))}</button>`}`}
+        ${say('seats.wait', kindOf(seats))}</button>`
+    }`
+  }
   </div>`;
 
 /**
@@ -117,7 +148,10 @@ export const noneFree = (wish, seats, offersAreas) => html`
  */
 export const noneTogether = (wish, wanted) => html`
   <div class="none"><p>${say('several.none', { count: wanted })}</p>
-    <button class="main" @click=${() => { page.together = wanted - 1; show(); }}>
+    <button class="main" @click=${() => {
+      page.together = wanted - 1;
+      show();
+    }}>
       ${wanted > 2 ? say('several.together', { count: wanted - 1 }) : say('several.alone')}</button>
     ${inAnotherArea(wish)}
   </div>`;

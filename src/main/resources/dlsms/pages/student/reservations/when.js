@@ -8,7 +8,16 @@ import { page, show, value } from '../page.js';
 import { weeksChoice } from './several.js';
 import { daysAfter } from './slots.js';
 import {
-  canHave, canStartNow, endAt, endsToChoose, lengthName, lengths, possibleStarts, rulesThen, someLengths, startAt,
+  canHave,
+  canStartNow,
+  endAt,
+  endsToChoose,
+  lengthName,
+  lengths,
+  possibleStarts,
+  rulesThen,
+  someLengths,
+  startAt,
 } from './wish.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -27,7 +36,8 @@ function startOn(day, days) {
 
 /** @param {Wish} wish @param {() => void} close @param {import('../../room.js').Shown} [chosen] the selected seat */
 export function timeChoice(wish, close, chosen) {
-  if (!document.querySelector('.asks')) { // focus the sheet after this render has created it
+  if (!document.querySelector('.asks')) {
+    // focus the sheet after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.asks'))?.focus());
   }
   const now = chosen && canHave(chosen, wish) ? chosen.now : undefined;
@@ -59,13 +69,17 @@ export function timeChoice(wish, close, chosen) {
 function laterDays(chosen, days) {
   const later = [...days.keys()].filter((day) => day > daysAfter(date(libraryNow()), 1));
   const isChosen = later.includes(chosen);
-  return later.length ? html`
+  return later.length
+    ? html`
     <select name="day" class="chip ${isChosen ? 'chosen' : ''}" aria-label=${say('when.day')}
         @change=${(/** @type {Event} */ e) => startOn(value(e), days)}>
       <option value="" disabled .selected=${!isChosen}>${say('when.later')}</option>
-      ${later.map((day) => html`
-        <option value=${day} .selected=${day === chosen}>${shortDay(moment(day, '12:00'))}</option>`)}
-    </select>` : nothing;
+      ${later.map(
+        (day) => html`
+        <option value=${day} .selected=${day === chosen}>${shortDay(moment(day, '12:00'))}</option>`,
+      )}
+    </select>`
+    : nothing;
 }
 
 /** @param {Wish} wish @param {import('../../standing.js').Standing} [now] the state of the selected seat */
@@ -73,9 +87,14 @@ export function lengthChips(wish, now) {
   const end = now ? endAt(wish, now) : wish.until;
   return html`
     <div class="lengths" role="group" aria-label=${say('when.length')}>
-      ${(now ? lengths(wish, now) : someLengths(wish, 4)).map((each) => html`
+      ${(now ? lengths(wish, now) : someLengths(wish, 4)).map(
+        (each) => html`
         <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
-          @click=${() => { page.minutes = each.minutes; show(); }}>${lengthName(each)}</button>`)}
+          @click=${() => {
+            page.minutes = each.minutes;
+            show();
+          }}>${lengthName(each)}</button>`,
+      )}
     </div>`;
 }
 
@@ -100,8 +119,12 @@ function lists(wish, days) {
     <div class="lists">
       <label>${say('when.start')}
         <select name="start" @change=${chooseStart}>
-          ${chosen === today && canStartNow() ? html`
-            <option value="" .selected=${!page.start}>${say('when.now')}</option>` : nothing}
+          ${
+            chosen === today && canStartNow()
+              ? html`
+            <option value="" .selected=${!page.start}>${say('when.now')}</option>`
+              : nothing
+          }
           ${[...starts].sort((one, other) => one - other).map((each) => option(new Date(each), page.start))}
         </select></label>
       <label>${say('when.end')}

@@ -30,7 +30,10 @@ export function rulesOn(day) {
   while (repeats && known > daysAfter(date(libraryNow()), daysMax)) {
     known = daysAfter(known, -7);
   }
-  const since = changes.filter((first) => first <= known).sort().pop();
+  const since = changes
+    .filter((first) => first <= known)
+    .sort()
+    .pop();
   return since ? page.laterRules[since] : page.rules;
 }
 
@@ -85,9 +88,11 @@ function offeredEnds(from) {
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
   const [first, last] = [from.getTime() + least(), from.getTime() + most(from)];
-  const round = days.flatMap((day) => ofDay(day, stepOf(step))).map((end) => end.getTime())
+  const round = days
+    .flatMap((day) => ofDay(day, stepOf(step)))
+    .map((end) => end.getTime())
     .filter((end) => end >= first && end <= last);
-  return round.length ? round : ends(from) ?? [];
+  return round.length ? round : (ends(from) ?? []);
 }
 
 /** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
@@ -127,7 +132,7 @@ export function startAt(start) {
 /** Returns the allowed start times after now, grouped by date. They include the days with an open draw. */
 export function possibleStarts() {
   const rules = (/** @type {string} */ day) =>
-    (openDraw(day) ? { ...rulesOn(day), ahead_days_max: undefined } : rulesOn(day));
+    openDraw(day) ? { ...rulesOn(day), ahead_days_max: undefined } : rulesOn(day);
   return starts(page.open ?? [], rules, libraryNow());
 }
 
@@ -141,14 +146,18 @@ export function laterStart(from) {
     return undefined;
   }
   const today = date(libraryNow());
-  const day = date(start) === today ? say('when.today')
-    : date(start) === daysAfter(today, 1) ? say('when.tomorrow') : shortDay(start);
+  const day =
+    date(start) === today
+      ? say('when.today')
+      : date(start) === daysAfter(today, 1)
+        ? say('when.tomorrow')
+        : shortDay(start);
   return { text: say('out.from', { day, time: clock(start) }), act: () => startAt(start) };
 }
 
 /** Whether the rules allow a stay that starts now. */
 export const canStartNow = () =>
-  (isSittingOnly(page.rules) || !page.rules.reserve_before_minutes && !page.rules.reserve_before_days)
+  (isSittingOnly(page.rules) || (!page.rules.reserve_before_minutes && !page.rules.reserve_before_days))
   && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
 
 /**
@@ -204,8 +213,9 @@ function reservableUntil(from) {
   if (ahead === undefined || midnight - from.getTime() > dayMinutes * minute) {
     return Infinity;
   }
-  const night = page.open?.find((each) =>
-    time(each.start_time).getTime() < midnight && time(each.end_time).getTime() > midnight);
+  const night = page.open?.find(
+    (each) => time(each.start_time).getTime() < midnight && time(each.end_time).getTime() > midnight,
+  );
   return night ? time(night.end_time).getTime() : midnight;
 }
 
@@ -258,7 +268,8 @@ export function endAt(wish, now) {
  */
 export function someLengths({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
-  const all = rulesThen().slots ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
+  const all = rulesThen().slots
+    ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
   const last = from.getTime() + most(from);
   return [...new Set(all)].filter((end) => end <= last).map((end) => lengthUntil(from, end));
@@ -280,8 +291,9 @@ function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
  * @param {Length} length
  */
 export const lengthName = ({ minutes, end }) =>
-  (minutes && !rulesThen().slots && (page.start || minutes % 60 === 0)
-    ? span(minutes) : say('when.to', { time: ending(end, page.start ?? undefined) }));
+  minutes && !rulesThen().slots && (page.start || minutes % 60 === 0)
+    ? span(minutes)
+    : say('when.to', { time: ending(end, page.start ?? undefined) });
 
 /**
  * Returns the possible durations.

@@ -60,15 +60,17 @@ function ordinary(free) {
 function distance(one, other) {
   const extent = extentOf(areaOf(one.area)?.picture);
   const [from, to] = [stretched(place(one), extent), stretched(place(other), extent)];
-  return (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y)
-    + Math.abs(other.id - one.id) / 1e6;
+  return (
+    (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y) + Math.abs(other.id - one.id) / 1e6
+  );
 }
 
 /** @param {Seat | undefined} seat @param {Shown[]} free @returns {Shown | undefined} */
 export function nearestTo(seat, free) {
   const all = ordinary(free);
   return seat && all.length
-    ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one)) : all[0];
+    ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one))
+    : all[0];
 }
 
 /**
@@ -78,7 +80,8 @@ export function nearestTo(seat, free) {
 function usualDistance(seats) {
   const some = seats.filter((_, at) => at % Math.ceil(seats.length / samples) === 0);
   const distances = some.map((one) =>
-    seats.reduce((least, other) => (other === one ? least : Math.min(least, distance(one, other))), Infinity));
+    seats.reduce((least, other) => (other === one ? least : Math.min(least, distance(one, other))), Infinity),
+  );
   return distances.sort((one, other) => one - other)[Math.floor(distances.length / 2)];
 }
 
@@ -111,8 +114,10 @@ export function together(count, { area, free, chosen }) {
     for (const first of [...new Set([around ?? [], ...among].flat())].sort((one, other) => off(one) - off(other))) {
       const group = [first];
       while (group.length < count) {
-        const next = nearestTo(first.seat,
-          among.filter((each) => !group.includes(each) && group.some(({ seat }) => isBeside(seat, each.seat))));
+        const next = nearestTo(
+          first.seat,
+          among.filter((each) => !group.includes(each) && group.some(({ seat }) => isBeside(seat, each.seat))),
+        );
         if (!next) {
           break;
         }
@@ -131,7 +136,10 @@ const favouritesKey = 'dlsms.favourites';
 /** @returns {number[]} */
 export function favourites() {
   const text = localStorage.getItem(favouritesKey) ?? '';
-  return text.split(',').map(Number).filter((each) => each > 0);
+  return text
+    .split(',')
+    .map(Number)
+    .filter((each) => each > 0);
 }
 
 /** @param {number} seat */

@@ -37,7 +37,9 @@ export function dock(wish, area, reserving) {
   const isOffline = page.asOf || page.live?.isOld(); // a seat has no sheet then
   const chosen = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
   const own = page.changing || chosen ? undefined : ownCard(wish, area);
-  const held = chosen?.now.kind === 'yours' && !page.changing
+  const held =
+    chosen?.now.kind === 'yours'
+    && !page.changing
     && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
   return html`
     <div class="dock ${chosen || page.isAsking ? 'raised' : ''}">
@@ -58,7 +60,8 @@ export function dock(wish, area, reserving) {
 function ownCard(wish, area) {
   const reported = page.mine.find((each) => each.reported_empty);
   const offer = page.waiting.find((each) => each.held);
-  const stay = page.mine.find((each) => isDue(each) && !isPlanningAhead())
+  const stay =
+    page.mine.find((each) => isDue(each) && !isPlanningAhead())
     ?? page.mine.find((each) => overlaps(each, wish.from, wish.until));
   const entry = page.waiting.find((each) => isWaitingFor(each, wish));
   if (reported) {
@@ -67,7 +70,8 @@ function ownCard(wish, area) {
   if (offer) {
     return waits([offer]);
   }
-  if (seatsWanted(area.map(({ seat }) => seat)) > 1) { // the user is looking for further seats
+  if (seatsWanted(area.map(({ seat }) => seat)) > 1) {
+    // the user is looking for further seats
     return undefined;
   }
   if (stay) {
@@ -84,8 +88,11 @@ function ownCard(wish, area) {
  * @param {import('../page.js').WaitlistEntry} entry @param {Wish} wish
  */
 function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desired_end_time: end }, { from, until }) {
-  return branch === page.branch && (page.live?.seats.get(seat)?.area || area || page.area) === page.area
-    && (end ? overlaps({ start_time: start, end_time: end }, from, until) : !page.start);
+  return (
+    branch === page.branch
+    && (page.live?.seats.get(seat)?.area || area || page.area) === page.area
+    && (end ? overlaps({ start_time: start, end_time: end }, from, until) : !page.start)
+  );
 }
 
 /** @param {import('../page.js').Reservation} old */

@@ -20,7 +20,7 @@ export function toggleTimePicker() {
 
 /** @param {string} feature */
 export const featureName = (feature) =>
-  (features.includes(/** @type {any} */ (feature)) ? say(`feature.${/** @type {'power'} */ (feature)}`) : feature);
+  features.includes(/** @type {any} */ (feature)) ? say(`feature.${/** @type {'power'} */ (feature)}`) : feature;
 
 /** @param {import('../page.js').Seat[]} seats */
 export const featuresIn = (seats) => features.filter((each) => seats.some((seat) => seat.features?.includes(each)));
@@ -37,8 +37,7 @@ function toggle(feature) {
 export function areas() {
   const ids = new Set([...(page.live?.seats.values() ?? [])].map((seat) => seat.area ?? ''));
   const names = new Map(page.areas.map((each) => [each.id, each.name]));
-  return [...ids].map((id) => ({ id, name: names.get(id) || id }))
-    .sort((one, other) => byName(one.name, other.name));
+  return [...ids].map((id) => ({ id, name: names.get(id) || id })).sort((one, other) => byName(one.name, other.name));
 }
 
 /**
@@ -58,18 +57,28 @@ export function header(wish, kind, showsSeats = true) {
       <div class="row">
         <div class="grow">
           <select class="branch" aria-label=${say('seats.branch')}
-              @change=${(/** @type {Event} */ e) => { watch(value(e)); show(); }}>
-            ${page.branches.map((each) => html`
-              <option value=${each.id} ?selected=${each.id === page.branch}>${each.name}</option>`)}
+              @change=${(/** @type {Event} */ e) => {
+                watch(value(e));
+                show();
+              }}>
+            ${page.branches.map(
+              (each) => html`
+              <option value=${each.id} ?selected=${each.id === page.branch}>${each.name}</option>`,
+            )}
           </select>
           <select class="area" aria-label=${say('seats.area')}
               @change=${(/** @type {Event} */ e) => watchArea(value(e))}>
-            ${areas().map(({ id, name }) => html`
-              <option value=${id} .selected=${id === page.area}>${name}</option>`)}
+            ${areas().map(
+              ({ id, name }) => html`
+              <option value=${id} .selected=${id === page.area}>${name}</option>`,
+            )}
           </select>
         </div>
         <button class="quiet view" ?hidden=${!showsSeats}
-            @click=${() => { page.isList[kind] = !page.isList[kind]; show(); }}>
+            @click=${() => {
+              page.isList[kind] = !page.isList[kind];
+              show();
+            }}>
           ${page.isList[kind] ? say('seats.as-plan') : say('seats.as-list')}</button>
       </div>
       ${areaDescription()}
@@ -78,9 +87,11 @@ export function header(wish, kind, showsSeats = true) {
           ${page.start ? when(wish.from) : say('when.now')} –
           ${ending(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
-        ${[...there, ...(hasLiked ? ['favourite'] : [])].map((each) => html`
+        ${[...there, ...(hasLiked ? ['favourite'] : [])].map(
+          (each) => html`
           <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
-            ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`)}
+            ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`,
+        )}
         ${togetherFilter(seats)}
       </div>
     </header>`;

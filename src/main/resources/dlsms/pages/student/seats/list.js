@@ -23,7 +23,8 @@ const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, lent: 5, clos
 
 /** @param {Shown[]} seats @param {Shown[]} chosen @param {Wish} wish */
 export function list(seats, chosen, wish) {
-  const fitting = seats.filter((each) => each.fits)
+  const fitting = seats
+    .filter((each) => each.fits)
     .sort((one, other) => order[one.now.kind] - order[other.now.kind] || byName(nameOf(one.seat), nameOf(other.seat)));
   const hasAxis = wish.closing > wish.from && fitting.some(({ seat }) => isRoom(seat));
   return html`
@@ -31,11 +32,22 @@ export function list(seats, chosen, wish) {
     <ul class="rows" aria-label=${say('seats.list')}>
       ${fitting.slice(0, rows).map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosen.includes(each), wish))}
     </ul>
-    ${hasAxis && chosen.length ? html`
-      <p class="key small" aria-hidden="true"><i class="yours"></i>${say('room.your-time')}</p>` : nothing}
-    ${fitting.length > rows ? html`
-      <button class="further" @click=${() => { rows += rowsMore; show(); }}>
-        ${say('seats.more-rows')}</button>` : nothing}</div>`;
+    ${
+      hasAxis && chosen.length
+        ? html`
+      <p class="key small" aria-hidden="true"><i class="yours"></i>${say('room.your-time')}</p>`
+        : nothing
+    }
+    ${
+      fitting.length > rows
+        ? html`
+      <button class="further" @click=${() => {
+        rows += rowsMore;
+        show();
+      }}>
+        ${say('seats.more-rows')}</button>`
+        : nothing
+    }</div>`;
 }
 
 /** @param {Shown} shown @param {boolean} isChosen */
@@ -47,8 +59,11 @@ const row = ({ seat, now }, isChosen) => html`
 
 /** @param {Shown} shown @param {boolean} isChosen @param {Wish} wish */
 function roomRow({ seat, now }, isChosen, wish) {
-  const about = [count('room.up-to', seat.people), ...featuresOf(seat).map(featureName),
-    ...(rulesThen().approval_hours ? [say('room.needs-approval')] : [])];
+  const about = [
+    count('room.up-to', seat.people),
+    ...featuresOf(seat).map(featureName),
+    ...(rulesThen().approval_hours ? [say('room.needs-approval')] : []),
+  ];
   const until = isChosen && canHave({ now }, wish) ? endAt(wish, now) : wish.from;
   return html`
     <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>

@@ -31,8 +31,9 @@ export class Moves {
     hall.addEventListener('pointerdown', (event) => this.drag(event));
     hall.addEventListener('keydown', (event) => this.key(event));
     // A sheet changes the height, but seats must not move under the finger that opened it.
-    new ResizeObserver(() => hall.isConnected && (hall.offsetWidth !== this.width || !isSheetOpen()) && this.fit())
-      .observe(hall, { box: 'border-box' });
+    new ResizeObserver(
+      () => hall.isConnected && (hall.offsetWidth !== this.width || !isSheetOpen()) && this.fit(),
+    ).observe(hall, { box: 'border-box' });
   }
 
   /**
@@ -50,7 +51,7 @@ export class Moves {
     if (this.size && this.isFitted) {
       const width = this.hall.clientWidth - 2 * paddingPixels;
       // If a picture is too wide to fit, the part with the seats may still do.
-      const part = width / this.size.width < smallest ? this.size.seats ?? this.size : this.size;
+      const part = width / this.size.width < smallest ? (this.size.seats ?? this.size) : this.size;
       const wide = width / part.width;
       const high = (this.hall.clientHeight - 2 * paddingPixels) / part.height;
       this.apply(wide < smallest ? comfortable : Math.min(wide, high >= smallest ? high : step, largest));
@@ -118,7 +119,9 @@ export class Moves {
   hold() {
     this.seats.style.willChange = 'transform';
     clearTimeout(this.sharpen);
-    this.sharpen = setTimeout(() => { this.seats.style.willChange = ''; }, sharpAfter);
+    this.sharpen = setTimeout(() => {
+      this.seats.style.willChange = '';
+    }, sharpAfter);
   }
 
   closer() {
@@ -153,8 +156,11 @@ export class Moves {
     } else if (this.pinched) {
       event.preventDefault();
       const box = this.hall.getBoundingClientRect();
-      this.to((this.pinched.zoom * distance) / this.pinched.distance,
-        (one.clientX + other.clientX) / 2 - box.left, (one.clientY + other.clientY) / 2 - box.top);
+      this.to(
+        (this.pinched.zoom * distance) / this.pinched.distance,
+        (one.clientX + other.clientX) / 2 - box.left,
+        (one.clientY + other.clientY) / 2 - box.top,
+      );
     }
   }
 

@@ -24,9 +24,14 @@ addEventListener('online', () => failed.clear());
 export function photo(seat) {
   const { picture } = seat;
   // `loading` comes first, because some browsers start to load as soon as they see `src`.
-  return !picture?.hash || failed.has(picture.hash) ? nothing : html`
+  return !picture?.hash || failed.has(picture.hash)
+    ? nothing
+    : html`
     <img class="photo" loading="lazy" src=${addressOf(picture)} width=${picture.width} height=${picture.height}
-      alt=${say('room.photo', { seat: nameOf(seat) })} @error=${() => { failed.add(picture.hash); show(); }}>`;
+      alt=${say('room.photo', { seat: nameOf(seat) })} @error=${() => {
+        failed.add(picture.hash);
+        show();
+      }}>`;
 }
 
 /**
@@ -46,13 +51,15 @@ function chosenDescription(picture) {
 }
 
 /** Renders the photo beside the description, so that the sheet's button stays in sight. @param {Seat} seat */
-export const aboutRoom = (seat) => (seat.picture
-  ? html`<div class="row about-room">${photo(seat)}${description(seat.picture)}</div>` : nothing);
+export const aboutRoom = (seat) =>
+  seat.picture ? html`<div class="row about-room">${photo(seat)}${description(seat.picture)}</div>` : nothing;
 
 export function areaDescription() {
   const picture = areaOf()?.picture;
   const [, text] = chosenDescription(picture);
-  return !text ? nothing : widthOf(text) > unfoldedCharsMax
-    ? html`<details class="about-area"><summary>${description(picture)}</summary></details>`
-    : html`<p class="about-area">${description(picture)}</p>`;
+  return !text
+    ? nothing
+    : widthOf(text) > unfoldedCharsMax
+      ? html`<details class="about-area"><summary>${description(picture)}</summary></details>`
+      : html`<p class="about-area">${description(picture)}</p>`;
 }

@@ -12,8 +12,10 @@ import { page, show } from '../page.js';
  * Returns a seat's title, such as “Seat 38” or “Room G3, for 8”.
  * @param {Seat} seat
  */
-export const titleOf = (seat) => (isRoom(seat) ? say('room.title', { seat: nameOf(seat), people: seat.people ?? 1 })
-  : say('seats.seat', { seat: nameOf(seat) }));
+export const titleOf = (seat) =>
+  isRoom(seat)
+    ? say('room.title', { seat: nameOf(seat), people: seat.people ?? 1 })
+    : say('seats.seat', { seat: nameOf(seat) });
 
 /**
  * Returns a seat's features other than `group_room`.
@@ -45,16 +47,20 @@ function choose(event) {
 export function sizeFilter(seats) {
   const sizes = sizesOf(seats);
   const wanted = sizeWanted(seats);
-  return sizes.length ? html`
+  return sizes.length
+    ? html`
     <select class="chip size" aria-label=${say('room.size')} @change=${choose}>
-      ${[0, ...sizes].map((people) => html`<option value=${people} .selected=${people === wanted}>
-        ${people ? say('room.size-min', { people, count: people }) : say('room.any-size')}</option>`)}
-    </select>` : roomsButton();
+      ${[0, ...sizes].map(
+        (people) => html`<option value=${people} .selected=${people === wanted}>
+        ${people ? say('room.size-min', { people, count: people }) : say('room.any-size')}</option>`,
+      )}
+    </select>`
+    : roomsButton();
 }
 
 /** Leads from an area without group rooms to one that has some. */
 function roomsButton() {
-  const room = [...page.live?.seats.values() ?? []].find(isRoom);
+  const room = [...(page.live?.seats.values() ?? [])].find(isRoom);
   const showRooms = () => {
     /** @type {HTMLElement} */ (document.querySelector('select.area')).focus(); // this button disappears
     watchArea(room?.area ?? '');

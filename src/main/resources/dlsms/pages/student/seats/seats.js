@@ -35,11 +35,14 @@ const kept = () => page.mine.filter((each) => each !== page.changing);
  * if it lies beyond the seat's listed times.
  * @param {import('../page.js').Seat} seat
  */
-const vacated = (seat) => (seat.id !== page.changing?.seat_id ? seat : {
-  ...seat,
-  taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time),
-  more_taken_from: undefined,
-});
+const vacated = (seat) =>
+  seat.id !== page.changing?.seat_id
+    ? seat
+    : {
+        ...seat,
+        taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time),
+        more_taken_from: undefined,
+      };
 
 /**
  * Returns all seats of the area. Filters only mark seats instead of hiding them, so that the plan does not jump.
@@ -52,12 +55,14 @@ function areaSeats(wish) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = sizeWanted(seats);
   const mine = kept();
-  return seats.map(vacated)
+  return seats
+    .map(vacated)
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
     .map((seat) => ({
       seat,
       now: standing(seat, wish, mine),
-      fits: (seat.people ?? 1) >= size
+      fits:
+        (seat.people ?? 1) >= size
         && features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
     }));
 }
@@ -87,8 +92,13 @@ function propose(wish, area, free) {
     return together(wanted, { area, free, chosen });
   }
   const own = area.find((each) => each.seat.id === page.changing?.seat_id);
-  const one = chosen ?? (own ? free.find((each) => each === own) ?? nearestTo(own.seat, free)
-    : hasOne(wish) && !page.changing ? undefined : best(free));
+  const one =
+    chosen
+    ?? (own
+      ? (free.find((each) => each === own) ?? nearestTo(own.seat, free))
+      : hasOne(wish) && !page.changing
+        ? undefined
+        : best(free));
   return one ? [one] : [];
 }
 
@@ -96,8 +106,8 @@ function propose(wish, area, free) {
 const isTaking = (wish) => kept().some((each) => overlaps(each, wish.from, wish.until));
 
 /** @param {Wish} wish */
-const hasOne = (wish) => isTaking(wish) || page.waiting.some((each) => each.held)
-  || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
+const hasOne = (wish) =>
+  isTaking(wish) || page.waiting.some((each) => each.held) || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
 
 /**
  * Returns seats that reserving any seat could give. Empty if there are none, or if the user must pick a seat.
@@ -108,19 +118,34 @@ const hasOne = (wish) => isTaking(wish) || page.waiting.some((each) => each.held
  */
 function anySeats(wish, area, proposed) {
   const rules = rulesThen();
-  if (page.chosen || page.changing || weeksWanted() > 1 || page.features.has('favourite')
-    || !area.some(({ seat, fits }) => fits && !asksForPeople(seat, rules))) {
+  if (
+    page.chosen
+    || page.changing
+    || weeksWanted() > 1
+    || page.features.has('favourite')
+    || !area.some(({ seat, fits }) => fits && !asksForPeople(seat, rules))
+  ) {
     return [];
   }
   if (proposed.length && !isRoom(proposed[0].seat)) {
     return proposed;
   }
-  const isWaiting = page.waiting.some((each) => !each.area && !each.seat_id
-    && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, wish.from, wish.until));
+  const isWaiting = page.waiting.some(
+    (each) =>
+      !each.area
+      && !each.seat_id
+      && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, wish.from, wish.until),
+  );
   const mayLookElsewhere = !hasOne(wish) && !isWaiting && page.together === 1;
-  const other = mayLookElsewhere && [...(page.live?.seats.values() ?? [])].find((seat) =>
-    !isRoom(seat) && [...page.features].every((each) => seat.features.includes(each))
-      && !isReported(seat, wish.from) && standing(seat, wish, []).kind === 'free');
+  const other =
+    mayLookElsewhere
+    && [...(page.live?.seats.values() ?? [])].find(
+      (seat) =>
+        !isRoom(seat)
+        && [...page.features].every((each) => seat.features.includes(each))
+        && !isReported(seat, wish.from)
+        && standing(seat, wish, []).kind === 'free',
+    );
   return other ? [{ seat: other, now: standing(other, wish, []), fits: true }] : [];
 }
 
@@ -162,26 +187,47 @@ function kindOf(seats) {
 /** @param {Wish} wish @param {Shown[]} seats @param {boolean} isOld whether the seats may be outdated */
 function seatsPage(wish, seats, isOld) {
   const allFree = seats.filter((each) => each.fits && each.now.kind === 'free');
-  const free = allFree.filter(({ seat }) =>
-    !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id));
+  const free = allFree.filter(
+    ({ seat }) => !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id),
+  );
   const isSitting = isSittingOnly(rulesThen()); // then users choose the seat by sitting down
   const found = isSitting ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
   const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
-  const group = any.length ? [] : found ?? [];
+  const group = any.length ? [] : (found ?? []);
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   const restriction = page.changing ? undefined : reasonCannotReserve(rulesThen());
   const barred = hasOne(wish) || page.chosen ? undefined : restriction;
-  const alternatives = isOld || barred || group.length ? nothing : isSitting ? sittingSheet()
-    : !found ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
-    : seats.length && !free.length && !isTaking(wish) ? noneFree(wish, seats, !any.length) : nothing;
+  const alternatives =
+    isOld || barred || group.length
+      ? nothing
+      : isSitting
+        ? sittingSheet()
+        : !found
+          ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+          : seats.length && !free.length && !isTaking(wish)
+            ? noneFree(wish, seats, !any.length)
+            : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
-  lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : barred ? barredSheet(barred)
-    : any.length ? anySheet(any, wish, free) : group.length ? sheet(group, wish, seats, restriction) : nothing;
+  lastSheet = page.isBusy
+    ? lastSheet
+    : isOld
+      ? waitingSheet()
+      : barred
+        ? barredSheet(barred)
+        : any.length
+          ? anySheet(any, wish, free)
+          : group.length
+            ? sheet(group, wish, seats, restriction)
+            : nothing;
   return html`
     <main class=${isOld ? 'find old' : 'find'}>
-      ${isList ? list(seats, group, wish) : html`
-        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, areaOf())}</div></div>`}
+      ${
+        isList
+          ? list(seats, group, wish)
+          : html`
+        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, areaOf())}</div></div>`
+      }
       <div class="under">
         ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, allFree.length, isList ? [] : seats)}
         <div class="zoom">
@@ -209,16 +255,25 @@ function legend({ from, until, closing }, free, seats) {
     <p class="unseen" role="status">${announced.text}</p>
     <div class="legend small">
       <span>${isOpen ? html`<i class="free"></i>` : nothing}${text}</span>
-      ${isOpen ? there.map((kind) => html`
-        <span aria-hidden="true"><i class=${kind}></i>${say(`seats.legend-${kind}`)}</span>`) : nothing}
+      ${
+        isOpen
+          ? there.map(
+              (kind) => html`
+        <span aria-hidden="true"><i class=${kind}></i>${say(`seats.legend-${kind}`)}</span>`,
+            )
+          : nothing
+      }
     </div>`;
 }
 
 /** @param {Date} from @param {Date} closing */
 function closedUntil(from, closing) {
   const opens = opensNext(page.open ?? [], from);
-  return closing > from ? say('seats.closes-at', { time: clock(closing) })
-    : opens ? say('seats.opens', { day: day(opens), time: clock(opens) }) : say('seats.closed-long');
+  return closing > from
+    ? say('seats.closes-at', { time: clock(closing) })
+    : opens
+      ? say('seats.opens', { day: day(opens), time: clock(opens) })
+      : say('seats.closed-long');
 }
 
 /** @type {Moves | undefined} */
@@ -257,7 +312,10 @@ function layOutIfChanged(hall) {
   const floor = /** @type {HTMLElement} */ (hall.querySelector('.floor'));
   const seats = areaSeats(wanted()).map((each) => each.seat);
   const size = arrange(floor, seats, area);
-  hall.classList.toggle('short-names', seats.every((seat) => /^[ -~]{1,3}$/.test(nameOf(seat))));
+  hall.classList.toggle(
+    'short-names',
+    seats.every((seat) => /^[ -~]{1,3}$/.test(nameOf(seat))),
+  );
   hall.parentElement?.classList.toggle('is-plan', size !== undefined);
   moves.show(size);
   return true;
