@@ -2,6 +2,7 @@ package dlsms.integration.sheet;
 
 import java.nio.charset.Charset;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,6 +20,9 @@ final class LegacyEncodings {
             + "남심노하곽성차주우구민진나지엄채원천방공현함변염여추도소석선설마길연위표명기반왕금옥육인맹제모준수영은희호재미경"
             + "동혜승상훈예아태철숙순자용종규빈근환혁형범시다보병광창식찬건린율세대중앙관열람실층좌학번름과교부생터디룸트북"
             + "일사법의료본분캠퍼스그휴게]");
+
+    /** A Chinese name has up to three characters, which can all look like common syllables. */
+    private static final int KOREAN_SYLLABLES_MIN = 4;
 
     private static final Pattern HANGUL = Pattern.compile("[가-힣]");
 
@@ -44,6 +48,7 @@ final class LegacyEncodings {
     private static final Pattern JAPANESE_WORD = Pattern.compile("(?<![A-Za-z])[\\p{IsHan}ぁ-ー]{2,}+(?![A-Za-z])");
 
     private static final int JAPANESE_LETTERS_MIN = 8;
+    private static final int JAPANESE_COMMON_LETTERS_MIN = 3;
 
     /** Matches a word with one accent, in which only the last letter can be a final sigma. */
     private static final Pattern GREEK_WORD = Pattern.compile("(?<!\\p{L})(?=\\p{L}{3})"
@@ -54,7 +59,16 @@ final class LegacyEncodings {
 
     private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
     private static final Pattern CYRILLIC_NAME = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ][а-яёіїє]{2}");
-    private static final Pattern CYRILLIC_VOWEL = Pattern.compile("(?iu)[аеёиоуыэюяіїє]");
+    private static final Pattern CYRILLIC_LOWER_CASE = Pattern.compile("[а-яёіїє№«»–]");
+    private static final String CYRILLIC_VOWELS = "аеёиоуъыэюяіїє";
+
+    /** Matches a word with no vowel, with five consonants in a row, or with a short i that follows no vowel. */
+    private static final Pattern UNPRONOUNCEABLE_WORD = Pattern.compile("(?=" + CYRILLIC_WORD.pattern() + ")"
+            + "(?iu:[\\p{L}&&[^V]]++(?!\\p{L})|\\p{L}*?(?:[\\p{L}&&[^Vйь]]{5}|[\\p{L}&&[^V]]й)\\p{L}*+)"
+                    .replace("V", CYRILLIC_VOWELS));
+
+    /** Matches bytes that are no Hebrew letters, and those of its final letters inside a word. */
+    private static final Pattern NOT_HEBREW = Pattern.compile("[ыья]|[кнпух][а-ъ]");
 
     /** A Chinese name can look like a Cyrillic word by chance, so a file needs the letters of several words. */
     private static final int CYRILLIC_LETTERS_MIN = 12;
@@ -69,12 +83,17 @@ final class LegacyEncodings {
     /** The number of non-ASCII characters for which one such sign is enough. */
     private static final int CHARS_PER_SIGN = 20;
 
+    /** Matches quotation marks and no-break spaces. Thai often becomes other punctuation, which must count. */
+    private static final String QUOTES = "[„“”‚‘’«»\u00a0]++";
+
     /**
-     * Matches a word without ASCII letters, which is what another script becomes in a Western encoding. Rules made of
-     * one symbol and lists of umlauts are left out.
+     * Matches a word without ASCII letters, which is what another script becomes in a Western encoding. Lists of
+     * umlauts are left out, and so is one character between quotation marks or no-break spaces.
      */
-    private static final Pattern GARBLED_WORD = Pattern.compile(
-            "(?<![A-Za-z\\P{ASCII}])(?![äöüßÄÖÜ]++(?!\\P{ASCII}))(\\P{ASCII})(?!\\1{2})\\P{ASCII}{2,}+(?![A-Za-z])");
+    private static final Pattern GARBLED_WORD = Pattern.compile("(?<![A-Za-z\\P{ASCII}])"
+            + "(?![äöüßÄÖÜ]++(?!\\P{ASCII}))"
+            + "(?!" + QUOTES + "(?:\\P{ASCII}" + QUOTES + ")?(?!\\P{ASCII}))"
+            + "(\\P{ASCII})(?!\\1{2})\\P{ASCII}{2,}+(?![A-Za-z])");
 
     private static final int GARBLED_CHARS_MIN = 5;
 
@@ -85,10 +104,10 @@ final class LegacyEncodings {
     /** The stricter tests come first. */
     private static final List<Candidate> CANDIDATES = List.of(
             new Candidate("x-windows-949", LegacyEncodings::isKorean),
-            new Candidate("windows-1253", LegacyEncodings::isGreek),
             new Candidate("windows-1251", LegacyEncodings::isCyrillic),
-            new Candidate("windows-31j", text -> hasMany(COMMON_JAPANESE, text) || isJapanese(text)),
-            new Candidate("EUC-JP", text -> hasMany(COMMON_JAPANESE, text)),
+            new Candidate("windows-1253", LegacyEncodings::isGreek),
+            new Candidate("windows-31j", text -> hasCommonJapanese(text) || isJapanese(text)),
+            new Candidate("EUC-JP", LegacyEncodings::hasCommonJapanese),
             new Candidate("Big5", text -> isTraditional(text.file()) && isChinese(text)),
             new Candidate("GB18030", text -> isChinese(text) && !lacksChineseXyz(text.file())),
             new Candidate("windows-1250", text -> hasSigns(CENTRAL_EUROPEAN_SIGN, text)),
@@ -107,32 +126,53 @@ final class LegacyEncodings {
     }
 
     private static boolean isKorean(TextFile text) {
-        return hasMany(COMMON_KOREAN, text) && 10 * text.charsIn(HANGUL) > 9 * text.nonAsciiChars();
+        return hasMany(COMMON_KOREAN, KOREAN_SYLLABLES_MIN, text)
+                && 10 * text.charsIn(HANGUL) > 9 * text.nonAsciiChars();
+    }
+
+    private static boolean hasCommonJapanese(TextFile text) {
+        return hasMany(COMMON_JAPANESE, JAPANESE_COMMON_LETTERS_MIN, text);
     }
 
     /** Any encoding of two bytes per character can give a common letter or two by chance, even in every row. */
-    private static boolean hasMany(Pattern letters, TextFile text) {
+    private static boolean hasMany(Pattern letters, int differentMin, TextFile text) {
         var found = new BitSet();
         long count = text.sum(piece -> {
             letters.matcher(piece).results().forEach(letter -> found.set(piece.charAt(letter.start())));
             return letters.matcher(piece).results().count();
         });
-        return found.cardinality() > 2 && 5 * count > 2 * text.nonAsciiChars();
+        return found.cardinality() >= differentMin && 5 * count > 2 * text.nonAsciiChars();
     }
 
     private static boolean isGreek(TextFile text) {
         long inWords = text.charsIn(GREEK_WORD);
-        return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars();
+        return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars() && hasDifferent(GREEK_WORD, text);
     }
 
-    /** Hebrew, Arabic and Greek also decode to Cyrillic words, but without capitals or with few vowels. */
+    /** One word can match by chance, and a list of seats repeats it in every row. */
+    private static boolean hasDifferent(Pattern words, TextFile text) {
+        var found = new HashSet<String>();
+        text.sum(piece -> words.matcher(piece)
+                .results()
+                .takeWhile(word -> found.size() < 2)
+                .filter(word -> found.add(word.group()))
+                .count());
+        return found.size() > 1;
+    }
+
+    /** Hebrew, Arabic and Greek also decode to Cyrillic words, but without capitals or to unpronounceable ones. */
     private static boolean isCyrillic(TextFile text) {
         long inWords = text.charsIn(CYRILLIC_WORD);
-        long letters = text.nonAsciiChars();
         return inWords >= CYRILLIC_LETTERS_MIN
-                && 2 * inWords > letters
-                && text.charsIn(CYRILLIC_NAME) > 0
-                && 10 * text.charsIn(CYRILLIC_VOWEL) > 3 * letters;
+                && 2 * inWords > text.nonAsciiChars()
+                && 3 * text.charsIn(UNPRONOUNCEABLE_WORD) < inWords
+                && (text.charsIn(CYRILLIC_NAME) > 0 || isLowerCaseCyrillic(text));
+    }
+
+    private static boolean isLowerCaseCyrillic(TextFile text) {
+        return text.charsIn(CYRILLIC_LOWER_CASE) == text.nonAsciiChars()
+                && text.charsIn(NOT_HEBREW) > 0
+                && text.charsIn(UNPRONOUNCEABLE_WORD) == 0;
     }
 
     private static boolean isJapanese(TextFile text) {

@@ -29,7 +29,7 @@ class LegacyEncodingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "EUC-KR, 김민준",
+        "EUC-KR, 김민준/이서연",
         "EUC-KR, 김민준/이서연/박지훈/최수아/정하윤",
         "EUC-KR, 중앙도서관 제1열람실/법학도서관 노트북실/스터디룸 3",
         "x-windows-949, 김똠방/이서연/박지훈",
@@ -40,6 +40,10 @@ class LegacyEncodingsTest {
         "Shift_JIS, 山田 太郎",
         "windows-1251, Игорь Соколов/Ольга Юрьевна/Любовь Ким",
         "windows-1251, Читальный зал/Главная библиотека",
+        "windows-1251, Петър Вълчев/Димитър Кръстев/Цветан Първанов",
+        "windows-1251, Смирнов А.В./Кравчук Д.С./Щербак М.П.",
+        "windows-1251, Игорь Мельник",
+        "GB18030, 冯磊凯",
         "GB18030, 陈静/李娜/刘波",
         "GB18030, 图书馆/一楼阅览室/二楼自习室",
         "Big5, 王小文/林文中/李大山",
@@ -49,6 +53,23 @@ class LegacyEncodingsTest {
     })
     void fileIsReadLikeOneInUnicode(String encoding, String names) {
         assertThat(names(READER.read(file(encoding, names), Optional.empty()))).isEqualTo(names);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "windows-1251, Главный зал",
+        "windows-1251, Компьютерный класс",
+        "windows-1251, Центр",
+        "windows-1251, читальный зал",
+        "windows-1251, Холл",
+        "windows-1251, Большой зал",
+        "windows-1252, Raum „Ö“",
+        "windows-1252, Raum 1\u00a0–\u00a02"
+    })
+    void areaThatIsRepeatedInEveryRowIsReadLikeOneInUnicode(String encoding, String area) {
+        String areas = (area + "/").repeat(19) + area;
+        assertThat(names(READER.read(file(encoding, areas), Optional.empty())))
+                .isEqualTo(names(READER.read(file("UTF-8", areas), Optional.empty())));
     }
 
     @ParameterizedTest
