@@ -10,13 +10,19 @@ import java.util.regex.Pattern;
  */
 final class ClosureTitles {
 
-    private static final String LIBRARY = "(?:university )?librar(?:y|ies)(?: buildings?)?|all (?:branches|locations)"
+    private static final String LIBRARY = "all (?:library )?(?:branches|locations)"
+            + "|(?:university )?librar(?:y|ies)(?: buildings?)?|^building|we|bu"
             + "|(?:universitäts|hochschul)?bibliothek(?:en)?|ub|alle standorte"
             + "|bibliothèques?(?: universitaire| de l.université)?|bibliotecas?(?: de la universidad)?";
 
     /** Includes the holidays that are not {@link HolidayWords#HOLIDAY_NAMES}, because many libraries stay open. */
     private static final String REASONS = "(?:due to|because of|wegen|aufgrund)"
-            + "(?: (?:an?|the|de[rs]|eine[rs]|von))? \\w+"
+            + "(?: (?:an?|the|de[rs]|eine[rs]|von))?"
+            + "(?: (?:inclement|severe|bad|power|(?:intern|technisch|betrieblich)e[nrs]?))? \\w+"
+            + "|(?:early |late )?(?:may|august) bank holiday|fourth of july|mlk jr|dr|indigenous|substitute"
+            + "|day (?:after|before)|(?<=easter |day |thanksgiving |christmas )weekend"
+            + "|university (?:holiday|closure day)|(?:staff )?in-service|(?:erster|zweiter)(?= weihnachts)"
+            + "|zwischen den jahren|weihnachtspause|jour férié|vacaciones"
             + "|eve|spring|summer|autumn|fall|winter|break|recess|holidays?|no classes"
             + "|staff (?:training|development|meeting)|maintenance|renovations?|refurbishment|inventory|stocktaking"
             + "|cleaning|strike|snow|martin luther|observance|observed|heiligabend|silvester|rosenmontag|fronleichnam"
@@ -28,22 +34,29 @@ final class ClosureTitles {
     private static final String DAYS = "\\d\\d?(?:st|nd|rd|th|\\.)?(?: ?[-–] ?\\d\\d?(?:st|nd|rd|th|\\.)?)?";
 
     /** A number by itself is not a date, because it may name a building. */
-    private static final String TIMES = DAYS + " ?" + MONTH + "|" + MONTH + "\\.? " + DAYS
+    private static final String TIMES = DAYS + " ?(?:of )?" + MONTH + "|" + MONTH + "\\.? " + DAYS
             + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d\\d?:\\d\\d|20\\d\\d(?:-\\d\\d-\\d\\d)?"
             + "|\\d\\d?(?:\\.(?:0?[1-9]|1[0-2])|/\\d\\d?)(?:[./]\\d{2,4})?|\\d\\d?\\."
             + "|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?"
             + "|(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch";
 
-    private static final String FILLERS = "please note|(?:regular|normal) hours resume|(?:holiday|opening) hours|hours"
-            + "|re-?open(?:s|ing)?|opens? again|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in|of|at"
-            + "|from|to|until|through|and|day|today|annual|bitte beachten|achtung|hinweis|öffnungszeiten"
-            + "|wieder geöffnet|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am|ab|vom|von|bis|zum|über"
-            + "|zwischen|und|heute|ganztägig|gesetzlicher|la|pour|exceptionnelle|por";
+    private static final String FILLERS = "please note|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in"
+            + "|of|at|from|to|until|through|over|and|day|today|annual|bitte beachten|achtung|hinweis"
+            + "|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am|ab|vom|von|bis|zum|über"
+            + "|zwischen|und|heute|ganztägig|gesetzlicher|de|la|pour|exceptionnelle|por";
+
+    /** Matches a heading about hours, and the words that say when the library opens again. */
+    private static final Pattern HOURS = words("\\b(?:(?:regular|normal) hours resume|re-?open(?:s|ing)?|opens? again"
+            + "|wieder geöffnet|(?:(?:opening )?hours|öffnungszeiten)(?=\\s*+[:(–-]))\\b");
+
+    /** A noun such as "closure" is a statement only if the title goes on to say when it ends. */
+    private static final Pattern STATES_CLOSURE =
+            words("\\b(?:closed|geschlossen)\\b|\\b(?:" + HolidayWords.CLOSED + ")\\b.*\\b(?:reopens|resume|wieder)\\b");
 
     private static final Pattern KNOWN = words("(?<!\\w)(?:"
             + String.join("|", HolidayWords.HOLIDAY_NAMES, REASONS, LIBRARY, TIMES, HolidayWords.CLOSED, FILLERS)
             + ")(?!\\w)|" + HolidayWords.CHINESE_HOLIDAY_NAMES
-            + "|图书馆|全馆|[闭休]馆|放假|假期|期间|通知|调休|上班|休|[第共]?\\d+[年月日天]");
+            + "|图书馆|全馆|[闭休]馆|[放寒暑休]假|假期|黄金周|期间|通知|调休|上班|休|[第共]?[\\d一两三五七]+[年月日天]");
 
     private static final Pattern UNKNOWN = words("[\\w?]");
 
@@ -61,7 +74,9 @@ final class ClosureTitles {
     }
 
     boolean appliesHere(String title) {
-        String rest = KNOWN.matcher(branch.matcher(title).replaceAll(" ")).replaceAll(" ");
+        String closure =
+                STATES_CLOSURE.matcher(title).find() ? HOURS.matcher(title).replaceAll(" ") : title;
+        String rest = KNOWN.matcher(branch.matcher(closure).replaceAll(" ")).replaceAll(" ");
         return !UNKNOWN.matcher(rest).find();
     }
 }

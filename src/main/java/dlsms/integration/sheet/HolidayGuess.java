@@ -40,9 +40,9 @@ public enum HolidayGuess {
     enum Source {
         /** It marks its holidays, as Apple's do, so the other events are none. */
         MARKS_HOLIDAYS,
-        /** Its name says that it lists holidays. */
+        /** Its name says that it lists holidays, and perhaps also closures. */
         LISTS_HOLIDAYS,
-        /** Its name says that it lists closures, so a title may be just the place that is closed. */
+        /** Its name says that it lists only closures, so a title may be just the place that is closed. */
         LISTS_CLOSURES,
         UNKNOWN;
 
@@ -50,10 +50,12 @@ public enum HolidayGuess {
             if (events.stream().anyMatch(event -> mark(event).isPresent())) {
                 return MARKS_HOLIDAYS;
             }
-            if (has(HolidayWords.CLOSURE_CALENDAR, cut(name))) {
-                return LISTS_CLOSURES;
+            if (has(HolidayWords.HOLIDAY_CALENDAR, cut(name))) {
+                return LISTS_HOLIDAYS;
             }
-            return has(HolidayWords.HOLIDAY_CALENDAR, cut(name)) ? LISTS_HOLIDAYS : UNKNOWN;
+            return has(HolidayWords.CLOSURE_CALENDAR, cut(name)) && !has(HolidayWords.FACILITY, cut(name))
+                    ? LISTS_CLOSURES
+                    : UNKNOWN;
         }
 
         private boolean listsClosedDays() {
@@ -131,7 +133,8 @@ public enum HolidayGuess {
     HolidayGuess at(ClosureTitles place, String title, Source source) {
         boolean canHaveSubject = source == Source.LISTS_CLOSURES
                 || has(HolidayWords.IS_CLOSED, title)
-                || has(HolidayWords.NAMES_LIBRARY, title);
+                || has(HolidayWords.NAMES_LIBRARY, title)
+                || has(HolidayWords.FACILITY, title);
         return closes() && canHaveSubject && !place.appliesHere(title) ? UNCLEAR : this;
     }
 
@@ -169,6 +172,9 @@ public enum HolidayGuess {
         }
         if (has(HolidayWords.IS_OPEN, title)) {
             return ofHours(title);
+        }
+        if (has(HolidayWords.NO_CLOSURE, title)) {
+            return UNCLEAR;
         }
         String name = HolidayWords.REMARK.matcher(title).replaceAll("");
         return isListed || title.isEmpty() || has(HolidayWords.HOLIDAYS, name) ? HOLIDAY : UNCLEAR;

@@ -93,12 +93,16 @@ final class HolidayWords {
             words("^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holidays?|feiertage?)\\b"
                     + "|法定节假日|公共假[日期]");
 
-    /** Matches the names of calendars that list only public holidays. */
-    static final Pattern HOLIDAY_CALENDAR =
-            words("^(?!.*(?:school|schul|ferien|observance|academic|event|term)).*(?:holiday|feiertag"
-                    + "|fériés|festivos|feriados|festività|feestdagen|święta|helgdagar|节假日|假期|祝日|공휴일)");
+    private static final String NO_OTHER_SUBJECT = "^(?!.*(?:school|schul|ferien|observance|academic|event|term)).*";
 
-    static final Pattern CLOSURE_CALENDAR = words("closure|schließ");
+    /** Matches the names of calendars that list only public holidays. */
+    static final Pattern HOLIDAY_CALENDAR = words(NO_OTHER_SUBJECT + "(?:holiday|feiertag"
+            + "|fériés|festivos|feriados|festività|feestdagen|święta|helgdagar|节假日|假期|祝日|공휴일)");
+
+    static final Pattern CLOSURE_CALENDAR = words(NO_OTHER_SUBJECT + "(?:closure|schließ)");
+
+    /** Matches entries that calendars of holidays or closures list for days on which the library is open. */
+    static final Pattern NO_CLOSURE = words("\\b(?:hours|re-?open\\w*|wiedereröffnung|staff meetings?)\\b");
 
     /** The names of common public holidays. */
     static final String HOLIDAY_NAMES =

@@ -47,6 +47,20 @@ class ClosureTitlesTest {
                 "Library closed Dec 24-26",
                 "Library closed on Monday, 3rd May 2027",
                 "Closed, reopens 4 January at 9am",
+                "Library Closed - Day After Thanksgiving",
+                "Closed for the Fourth of July",
+                "Library closed - 4th of July",
+                "MLK Jr. Day - Closed",
+                "Library closed over Christmas",
+                "Library closed for Easter weekend",
+                "Library closed due to inclement weather",
+                "All library locations closed",
+                "We are closed",
+                "Christmas closure, reopens 4 January",
+                "Erster Weihnachtsfeiertag - geschlossen",
+                "Fermeture de la bibliothèque",
+                "寒假闭馆",
+                "黄金周 (休)",
                 "Geschlossen",
                 "Die Bibliothek bleibt heute geschlossen",
                 "Bitte beachten: Bibliothek geschlossen",
@@ -126,6 +140,9 @@ class ClosureTitlesTest {
                 "University closed | Main",
                 "Sports centre closed on Christmas Day | Main",
                 "Road closure | Main",
+                "Winter closure hours | Main",
+                "Winter closure hours: Monday | Main",
+                "Library closed - Summer hours | Main",
                 "Bibliothek geschlossen, bitte Teilbibliothek Recht nutzen | Recht",
                 "Alle Bibliotheken außer Recht geschlossen | Recht",
                 "Teilbibliothek Rechtsgeschichte geschlossen | Recht",
@@ -146,5 +163,12 @@ class ClosureTitlesTest {
     @CsvSource({"Christmas Eve, true", "Inventur, true", "Law Library, true", "Oak Hall, false"})
     void everyTitleInACalendarOfClosuresIsReadAsAClosure(String title, boolean closes) {
         assertThat(closes("Library closures", title, "Law Library")).isEqualTo(closes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Reopening", "Library reopening", "Summer hours", "Staff meeting", "Library hours"})
+    void titleThatNamesNoClosureClosesNothingInAnyCalendar(String title) {
+        assertThat(closes("Library closures", title, "")).isFalse();
+        assertThat(closes("Library Holidays", title, "")).isFalse();
     }
 }

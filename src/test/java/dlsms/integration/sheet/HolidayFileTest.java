@@ -226,6 +226,26 @@ class HolidayFileTest {
                 .containsOnly(guess);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "School closures, Snow Day, 0",
+        "Road closures, Maintenance, 0",
+        "Academic calendar and closures, Summer, 0",
+        "Schulferien und Schließtage, Brückentag, 0",
+        "Library closures, Snow Day, 1",
+        "Holidays and Closures, Early May Bank Holiday, 1",
+        "Holidays and Closures, Boxing Day (substitute day), 1",
+        "Holidays and Closures, Fourth of July, 1",
+        "Holidays and Closures, Family Day, 1",
+        "Holidays and Closures, Lift maintenance, 0",
+        "Feiertage und Schließtage, Erster Weihnachtstag, 1"
+    })
+    void nameOfTheCalendarDecidesWhetherABareTitleCloses(String name, String title, int days) {
+        String event = event("DTSTART;VALUE=DATE:20270503", "SUMMARY:" + title);
+
+        assertThat(closed("X-WR-CALNAME:" + name + "\r\n", event)).hasSize(days);
+    }
+
     @Test
     void unknownTitlesAreHolidaysOnlyInACalendarOfHolidays() {
         String event = event("DTSTART;VALUE=DATE:20270503", "SUMMARY:Święto Konstytucji");
