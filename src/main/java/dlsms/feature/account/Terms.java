@@ -6,6 +6,7 @@ import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -79,7 +80,9 @@ public final class Terms {
     }
 
     CompletableFuture<Result<User>> accept(Call call, int version, String language) {
+        var command = new PrivacyCommand.AcceptTerms(
+                version, LanguageTags.standard(language).orElse(""));
         return Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.language("language", language))
-                .then(valid -> gateway.change(call, new PrivacyCommand.AcceptTerms(version, language), User.class));
+                .then(valid -> gateway.change(call, command, User.class));
     }
 }

@@ -53,7 +53,7 @@ class TermsOverHttpTest extends OnOneNode {
                 .hasToString("{\"de\":\"Ruhe,\\nbitte.\",\"es\":\"Silencio.\"}");
         assertThat(ann.outcome("POST /v1/terms:accept", "{'version':1,'language':'fr'}"))
                 .isEqualTo("TERMS_CHANGED");
-        ann.ok("POST /v1/terms:accept", "{'version':1,'language':'de'}");
+        ann.ok("POST /v1/terms:accept", "{'version':1,'language':'DE'}");
         assertThat(staff.get("/v1/users/student:ann").get("terms_language").getAsString())
                 .isEqualTo("de");
         assertThat(staff.ok(SET, "{'text':'No food.'}").toString()).doesNotContain("Ruhe");
