@@ -161,6 +161,7 @@ final class ImportJob {
 
     /** Returns the file of the skipped rows, or empty if it would be too large. */
     Optional<ByteString> copySkippedRows(SheetReader reader, SheetFile.Table table) {
+        at(ImportProgress.Step.READING, 0, 0);
         boolean excel = upload.invalidRows() == Upload.InvalidRows.SKIP_TO_XLSX;
         return new SkippedRowsFile(skipped::reason)
                 .copy(reader, upload.file().toByteArray(), upload.charset(), table, excel)

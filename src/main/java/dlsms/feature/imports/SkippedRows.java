@@ -152,12 +152,6 @@ final class SkippedRows {
         return skipped.size();
     }
 
-    long reasonChars() {
-        return skipped.keySet().stream()
-                .mapToLong(row -> reason(row).orElseThrow().length())
-                .sum();
-    }
-
     /** Returns the first {@link ImportReport#SHOWN_MAX} reasons. */
     List<ImportReport.Problem> shown() {
         return skipped.values().stream().limit(ImportReport.SHOWN_MAX).toList();

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,19 +68,18 @@ record TableSource(
         SheetFile.Table mapped = prepare.apply(job.mapping().applyTo(table));
         skipped.findShifted(mapped);
         ImportReport report = work.apply(mapped);
-        Supplier<Optional<ByteString>> copy = () -> job.copySkippedRows(readerWith(job.mapping()), table);
-        Optional<ByteString> file = Optional.empty();
+        ByteString file = ByteString.EMPTY;
         while (!report.isValid() && skipped.canSkipMore()) {
             Optional<String> refusal = skipped.endRound();
             if (refusal.isPresent()) {
                 return report.withFileProblem(refusal.get());
             }
-            // The next round may write, so the file must be known to fit before it.
-            boolean isSureToFit = SkippedRowsFile.isSureToFit(table, skipped.count(), skipped.reasonChars());
-            file = isSureToFit ? Optional.empty() : copy.get();
-            if (!isSureToFit && file.isEmpty()) {
+            // The next round may write. After that, nothing may keep the report or the file from the caller.
+            Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
+            if (copy.isEmpty()) {
                 return report.withFileProblem(SkippedRowsFile.TOO_LARGE);
             }
+            file = copy.get();
             report = work.apply(mapped);
         }
         if (skipped.isEmpty() || !report.isValid()) {
@@ -90,8 +88,7 @@ record TableSource(
         if (report.done()) {
             LOG.info("event=import-rows-skipped kind={} rows={}", kind, skipped.count());
         }
-        return report.with(
-                new ImportReport.Skipped(skipped.shown(), file.or(copy).orElseThrow()), skipped.count());
+        return report.with(new ImportReport.Skipped(skipped.shown(), file), skipped.count());
     }
 
     private SheetReader readerWith(Mapping mapping) {

@@ -39,11 +39,6 @@ interface RawRows {
             return place < cells.size() ? cells.get(place) : "";
         }
 
-        /** Returns the length of the row, with a separator after each cell. */
-        int chars() {
-            return cells.stream().mapToInt(cell -> cell.length() + 1).sum();
-        }
-
         /** Applies the number formats of the cells at these positions, so that 42 with the format 0000 becomes 0042. */
         Row asShown(List<Integer> places) {
             if (shown.isEmpty()) {

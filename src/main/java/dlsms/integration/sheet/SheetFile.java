@@ -44,7 +44,6 @@ public sealed interface SheetFile {
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
      * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link WideRows}
-     * @param rowCharsMax the length of the longest row in the file, with a separator after each cell
      */
     record Table(
             String format,
@@ -52,8 +51,7 @@ public sealed interface SheetFile {
             SequencedMap<String, String> titles,
             Optional<ProductMapping> product,
             List<Line> lines,
-            Set<Integer> shiftedRows,
-            int rowCharsMax)
+            Set<Integer> shiftedRows)
             implements SheetFile {
 
         /** Returns the titles of the columns that are not used. */
@@ -65,13 +63,12 @@ public sealed interface SheetFile {
 
         /** Returns the table with a remark added to the description of its format. */
         public Table remarked(String remark) {
-            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows, rowCharsMax);
+            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
         }
 
         /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
         public Table orProduct(ProductMapping fallback) {
-            return new Table(
-                    format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows, rowCharsMax);
+            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -82,8 +79,7 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(lines.size(), index -> change.apply(lines.get(index))),
-                    shiftedRows,
-                    rowCharsMax);
+                    shiftedRows);
         }
 
         /** Returns the table with a column under another name, or ignored if that name is empty. */
@@ -120,8 +116,7 @@ public sealed interface SheetFile {
                         others.remove(first);
                         return new Line(line.row(), cells, others);
                     }),
-                    shiftedRows,
-                    rowCharsMax);
+                    shiftedRows);
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
@@ -138,8 +133,7 @@ public sealed interface SheetFile {
                         edit.accept(cells);
                         return new Line(line.row(), cells, line.others());
                     }),
-                    shiftedRows,
-                    rowCharsMax);
+                    shiftedRows);
         }
 
         /**
@@ -172,8 +166,7 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(kept.length, index -> lines.get(kept[index])),
-                    shiftedRows,
-                    rowCharsMax);
+                    shiftedRows);
         }
     }
 

@@ -184,10 +184,9 @@ public final class SheetReader {
     private List<RawRows> bestMatches(List<RawRows> candidates) throws IOException {
         var byColumns = new TreeMap<Integer, List<RawRows>>();
         for (RawRows rows : candidates) {
-            header(rows)
-                    .ifPresent(header -> byColumns
-                            .computeIfAbsent(header.top().columns().size(), count -> new ArrayList<>())
-                            .add(rows));
+            header(rows).ifPresent(header -> byColumns
+                    .computeIfAbsent(header.top().columns().size(), count -> new ArrayList<>())
+                    .add(rows));
         }
         return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
     }
@@ -257,7 +256,6 @@ public final class SheetReader {
         List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
         var dates = new HalfConvertedDates();
         List<Integer> hidden = new ArrayList<>();
-        var rowCharsMax = new AtomicInteger(header.titleCells().chars());
         var wide = new WideRows(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
@@ -266,7 +264,6 @@ public final class SheetReader {
                 hidden.add(row.number());
             }
             wide.add(row);
-            rowCharsMax.accumulateAndGet(row.chars(), Math::max);
             return true;
         });
         if (failure.isPresent()) {
@@ -284,8 +281,7 @@ public final class SheetReader {
                         top.names(),
                         top.product(),
                         lines.lines(),
-                        wide.shifted(),
-                        rowCharsMax.get()));
+                        wide.shifted()));
     }
 
     private static String aboutRows(String remark, List<Integer> rows) {

@@ -44,12 +44,6 @@ public final class SkippedRowsFile {
         return table.titles().containsKey(REASON_TITLE);
     }
 
-    /** Returns whether any such number of the table's rows can be copied. This doesn't read the file. */
-    public static boolean isSureToFit(SheetFile.Table table, int rows, long reasonChars) {
-        // A row is padded to the widest one, which has no more cells than characters.
-        return 2L * table.rowCharsMax() * rows + reasonChars <= CHARS_MAX;
-    }
-
     /**
      * Returns the new file, or empty if it would be {@link #TOO_LARGE}. Must be called once.
      *
