@@ -50,8 +50,8 @@ final class ClosureTitles {
             + "|wieder geöffnet|(?:(?:opening )?hours|öffnungszeiten)(?=\\s*+[:(–-]))\\b");
 
     /** A noun such as "closure" is a statement only if the title goes on to say when it ends. */
-    private static final Pattern STATES_CLOSURE =
-            words("\\b(?:closed|geschlossen)\\b|\\b(?:" + HolidayWords.CLOSED + ")\\b.*\\b(?:reopens|resume|wieder)\\b");
+    private static final Pattern STATES_CLOSURE = words(
+            "\\b(?:closed|geschlossen)\\b|\\b(?:" + HolidayWords.CLOSED + ")\\b.*\\b(?:reopens|resume|wieder)\\b");
 
     private static final Pattern KNOWN = words("(?<!\\w)(?:"
             + String.join("|", HolidayWords.HOLIDAY_NAMES, REASONS, LIBRARY, TIMES, HolidayWords.CLOSED, FILLERS)
