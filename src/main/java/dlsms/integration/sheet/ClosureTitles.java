@@ -42,7 +42,7 @@ final class ClosureTitles {
 
     private static final String FILLERS = "please note|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in"
             + "|of|at|from|to|until|through|over|and|day|today|annual|bitte beachten|achtung|hinweis"
-            + "|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am|ab|vom|von|bis|zum|über"
+            + "|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am(?= \\w)|ab|vom|von|bis|zum|über"
             + "|zwischen|und|heute|ganztägig|gesetzlicher|de|la|pour|exceptionnelle|por";
 
     /** Matches a heading about hours, and the words that say when the library opens again. */

@@ -131,6 +131,7 @@ class ClosureTitlesTest {
                 "Library catalogue shutdown | Main",
                 "Library closed to visitors | Main",
                 "Library closed next Monday | Main",
+                "Library closed AM | Main",
                 "Library closure postponed | Main",
                 "Library closed? | Main",
                 "Library closed 10-14 | Main",
