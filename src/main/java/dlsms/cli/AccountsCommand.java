@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AccountEndServiceGrpc;
 import dlsms.wire.v1.AccountEnds;
 import dlsms.wire.v1.AccountServiceGrpc;
@@ -58,7 +58,7 @@ final class AccountsCommand {
     }
 
     /** The options of {@code accounts missing}. */
-    static final class Missing {
+    static final class MissingOptions {
 
         @Option(
                 names = "--end",
@@ -95,7 +95,7 @@ final class AccountsCommand {
     int missing(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Mixin Missing options,
+            @Mixin MissingOptions options,
             @Parameters(
                             paramLabel = "FILE",
                             description = "spreadsheet of all people at the university, as for 'user import'")
@@ -145,7 +145,7 @@ final class AccountsCommand {
         try (LibraryClient client = cluster.open()) {
             var request = KeepUsersRequest.newBuilder();
             for (String id : ids) {
-                var user = GetUserRequest.newBuilder().setUser(ReservationCommand.name(id));
+                var user = GetUserRequest.newBuilder().setUser(ReservationCommand.userReference(id));
                 request.addUserIds(client.call(AccountServiceGrpc.getGetUserMethod(), user.build())
                         .getId());
             }
@@ -158,11 +158,11 @@ final class AccountsCommand {
         return more == 0 ? "" : " " + more + " more are not shown.";
     }
 
-    private static int print(Output output, List<User> users, String below) {
+    private static int print(Output output, List<User> users, String footer) {
         output.print(
                 () -> users.isEmpty()
-                        ? below
-                        : TextTable.of(HEADER, users, AccountsCommand::row) + System.lineSeparator() + below,
+                        ? footer
+                        : TextTable.of(HEADER, users, AccountsCommand::row) + System.lineSeparator() + footer,
                 () -> Json.list(users, Json::of));
         return ExitCode.OK.number();
     }
@@ -174,7 +174,7 @@ final class AccountsCommand {
                 user.getName(),
                 user.getGroup().isEmpty() ? "-" : user.getGroup(),
                 user.getEmail().isEmpty() ? "-" : user.getEmail(),
-                user.hasEndTime() ? TimeText.of(user.getEndTime()) : "-");
+                user.hasEndTime() ? TimeText.format(user.getEndTime()) : "-");
     }
 
     private static int print(Output output, AccountEnds ends) {
@@ -184,16 +184,16 @@ final class AccountsCommand {
         output.print(
                 () -> String.join(
                         System.lineSeparator(),
-                        "accounts: " + filled(ends.getUserCount(), ends.getUsersMax(), ends.getUsersNearlyFull()),
+                        "accounts: " + usage(ends.getUserCount(), ends.getUsersMax(), ends.getUsersNearlyFull()),
                         "expected in the next 60 days: " + ends.getExpectedCount(),
                         "about to end: " + ends.getEndingCount(),
                         "unused accounts: " + unused,
-                        "seats: " + filled(ends.getSeatCount(), ends.getSeatsMax(), ends.getSeatsNearlyFull())),
+                        "seats: " + usage(ends.getSeatCount(), ends.getSeatsMax(), ends.getSeatsNearlyFull())),
                 () -> Json.of(ends));
         return ExitCode.OK.number();
     }
 
-    private static String filled(int count, int max, boolean isNearlyFull) {
+    private static String usage(int count, int max, boolean isNearlyFull) {
         return count + " of " + max + (isNearlyFull ? ", NEARLY FULL" : "");
     }
 }

@@ -20,7 +20,7 @@ final class AuditFilter {
     @Option(
             names = "--user",
             paramLabel = "USER",
-            description = "only entries by or about this user: " + ReservationCommand.WHO)
+            description = "only entries by or about this user: " + ReservationCommand.USER_HELP)
     private String user;
 
     @Option(
@@ -39,7 +39,7 @@ final class AuditFilter {
 
     ListAuditEntriesRequest.Builder request() {
         var request = ListAuditEntriesRequest.newBuilder().setQuery(String.join(" ", words));
-        Optional.ofNullable(user).map(ReservationCommand::name).ifPresent(request::setUser);
+        Optional.ofNullable(user).map(ReservationCommand::userReference).ifPresent(request::setUser);
         Optional.ofNullable(from).ifPresent(request::setStartTime);
         Optional.ofNullable(until).ifPresent(request::setEndTime);
         return request;

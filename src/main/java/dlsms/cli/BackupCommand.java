@@ -3,8 +3,8 @@ package dlsms.cli;
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.DataTools;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.tools.DataTools;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ final class BackupCommand implements Callable<Integer> {
     private long save(LibraryClient client, NodeAddress node) {
         try (var target = new BackupFile(file, force)) {
             client.backup(node, target::write);
-            return target.keep(DataTools::checkBackup);
+            return target.commit(DataTools::checkBackup);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,10 +20,10 @@ import java.util.function.Consumer;
  */
 final class BackupFile implements AutoCloseable {
 
-    private static final String UNFINISHED = ".unfinished";
+    private static final String TEMPORARY_SUFFIX = ".unfinished";
 
     private final Path file;
-    private final Path unfinished;
+    private final Path temporary;
     private final FileChannel channel;
     private final FolderSync folderSync;
     private long bytes;
@@ -42,28 +42,28 @@ final class BackupFile implements AutoCloseable {
     BackupFile(Path file, boolean replace, FolderSync folderSync) {
         this.file = file;
         this.folderSync = folderSync;
-        this.unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
+        this.temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
         if (!replace && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new FatalCondition(ExitCode.ALREADY_THERE, file + " is there already (--force replaces it)");
         }
         try {
-            Files.deleteIfExists(unfinished);
+            Files.deleteIfExists(temporary);
             channel = FileChannel.open(
-                    unfinished,
+                    temporary,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (IOException e) {
-            throw failed(e);
+            throw writeFailure(e);
         }
     }
 
-    void write(ByteBuffer piece) {
+    void write(ByteBuffer chunk) {
         try {
-            while (piece.hasRemaining()) {
-                bytes += channel.write(piece);
+            while (chunk.hasRemaining()) {
+                bytes += channel.write(chunk);
             }
         } catch (IOException e) {
-            throw failed(e);
+            throw writeFailure(e);
         }
     }
 
@@ -73,36 +73,36 @@ final class BackupFile implements AutoCloseable {
      * @param check throws if the content is invalid, in which case the file is not kept
      * @return the size of the file in bytes
      */
-    long keep(Consumer<Path> check) {
+    long commit(Consumer<Path> check) {
         try {
             channel.force(true);
-            check.accept(unfinished);
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            check.accept(temporary);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             folderSync.sync(file.toAbsolutePath().getParent());
             return bytes;
         } catch (IOException e) {
-            throw failed(e);
+            throw writeFailure(e);
         }
     }
 
     private static void sync(Path folder) throws IOException {
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
+        try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
+            directory.force(true);
         }
     }
 
-    private FatalCondition failed(IOException why) {
-        return new FatalCondition(ExitCode.DISK_FAILED, "can't write " + file + ": " + why, why);
+    private FatalCondition writeFailure(IOException cause) {
+        return new FatalCondition(ExitCode.DISK_FAILED, "can't write " + file + ": " + cause, cause);
     }
 
-    /** Deletes the temporary file, unless {@link #keep} has moved it to its final path. */
+    /** Deletes the temporary file, unless {@link #commit} has moved it to its final path. */
     @Override
     public void close() {
         try {
             channel.close();
-            Files.deleteIfExists(unfinished);
+            Files.deleteIfExists(temporary);
         } catch (IOException e) {
-            throw failed(e);
+            throw writeFailure(e);
         }
     }
 }

@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.protobuf.Message;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.Area;
 import dlsms.wire.v1.Branch;
 import dlsms.wire.v1.ListAreasRequest;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 final class BranchCommand {
 
     private static final List<String> HEADER = List.of("BRANCH", "NAME", "SEATS", "CONTACT");
-    private static final List<String> AREAS = List.of("AREA", "NAME", "FLOOR", "SEATS", "CONTACT");
+    private static final List<String> AREAS_HEADER = List.of("AREA", "NAME", "FLOOR", "SEATS", "CONTACT");
 
     @Command(name = "list", description = "Lists all branches.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
@@ -55,7 +55,7 @@ final class BranchCommand {
         try (LibraryClient client = cluster.open()) {
             List<Area> all =
                     client.call(SeatServiceGrpc.getListAreasMethod(), request).getAreasList();
-            output.print(() -> TextTable.of(AREAS, all, BranchCommand::row), () -> Json.list(all, Json::of));
+            output.print(() -> TextTable.of(AREAS_HEADER, all, BranchCommand::row), () -> Json.list(all, Json::of));
             return ExitCode.OK.number();
         }
     }
@@ -111,13 +111,14 @@ final class BranchCommand {
             @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'")
                     String branch) {
         try (LibraryClient client = cluster.open()) {
-            Message changed = details.area == null ? branch(client, details, branch) : area(client, details, branch);
+            Message changed =
+                    details.area == null ? updateBranch(client, details, branch) : updateArea(client, details, branch);
             output.print(() -> "changed", () -> Json.of(changed));
             return ExitCode.OK.number();
         }
     }
 
-    private static Message branch(LibraryClient client, Details details, String branch) {
+    private static Message updateBranch(LibraryClient client, Details details, String branch) {
         var request = UpdateBranchRequest.newBuilder().setBranch(branch);
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
@@ -128,7 +129,7 @@ final class BranchCommand {
         return client.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
     }
 
-    private static Message area(LibraryClient client, Details details, String branch) {
+    private static Message updateArea(LibraryClient client, Details details, String branch) {
         var request = UpdateAreaRequest.newBuilder().setBranch(branch).setArea(details.area);
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);

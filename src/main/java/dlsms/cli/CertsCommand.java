@@ -1,9 +1,9 @@
 package dlsms.cli;
 
-import dlsms.net.tls.Authority;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
-import dlsms.server.ServerConfig;
+import dlsms.net.tls.CertificateAuthority;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -54,23 +54,23 @@ final class CertsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Instant now = Instant.now();
-        List<String> made = new ArrayList<>();
+        List<String> folders = new ArrayList<>();
         try {
-            var authority = Authority.in(folder, now);
-            authority.warningAboutCopies(now).ifPresent(output::remark);
-            for (var node : ServerConfig.hosts(peers).entrySet()) {
+            var authority = CertificateAuthority.openOrCreate(folder, now);
+            authority.outdatedCopiesWarning(now).ifPresent(output::printNote);
+            for (var node : ServerConfig.parsePeerHosts(peers).entrySet()) {
                 var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((names + "," + LOCAL_HOSTS).split(",")))
                         .map(String::strip)
                         .filter(host -> !host.isEmpty())
                         .toList();
-                made.add(authority.issue(node.getKey(), hosts, now).toString());
+                folders.add(authority.issue(node.getKey(), hosts, now).toString());
             }
         } catch (IllegalArgumentException e) {
             throw new FatalCondition(ExitCode.USAGE, "--to: " + e.getMessage());
         } catch (IOException e) {
             throw new FatalCondition(ExitCode.USAGE, "--to: can't write in " + folder + ": " + e.getMessage());
         }
-        made.forEach(output::line);
+        folders.forEach(output::printLine);
         output.end();
         return ExitCode.OK.number();
     }

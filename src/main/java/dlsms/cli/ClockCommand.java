@@ -3,7 +3,7 @@ package dlsms.cli;
 import com.google.gson.JsonObject;
 import com.google.protobuf.util.Durations;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.OperatorServiceGrpc;
 import dlsms.wire.v1.SetTimeBackRequest;
 import java.util.concurrent.Callable;
@@ -38,7 +38,7 @@ final class ClockCommand {
             try (LibraryClient client = cluster.open()) {
                 var done = client.call(
                         OperatorServiceGrpc.getSetTimeBackMethod(), SetTimeBackRequest.getDefaultInstance());
-                String time = TimeText.of(done.getTime());
+                String time = TimeText.format(done.getTime());
                 long aheadMillis = Durations.toMillis(done.getAhead());
                 var json = new JsonObject();
                 json.addProperty("time", time);

@@ -3,8 +3,8 @@ package dlsms.cli;
 import dlsms.client.ClientSettings;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,9 +14,9 @@ import picocli.CommandLine.Option;
 /** The options that select the nodes to call and the token to send. */
 final class ClusterOptions {
 
-    private static final int DEFAULT_SECONDS = 10;
-    private static final int LONG_SECONDS = 60;
-    private static final int IMPORT_SECONDS = 900;
+    private static final int DEFAULT_TIMEOUT_SECONDS = 10;
+    private static final int LONG_TIMEOUT_SECONDS = 60;
+    private static final int IMPORT_TIMEOUT_SECONDS = 900;
 
     @Option(
             names = "--nodes",
@@ -58,15 +58,16 @@ final class ClusterOptions {
     private final LocalNodes localNodes = LocalNodes.ofThisProcess();
 
     /** Opens a client with a longer default timeout, for slow calls such as exports and reports. */
-    LibraryClient openForLong() {
-        return open(timeout(LONG_SECONDS));
+    LibraryClient openWithLongTimeout() {
+        return open(timeout(LONG_TIMEOUT_SECONDS));
     }
 
     /** Opens a client for an import, which may be large and have to wait for others. */
     LibraryClient openForImport() {
         try (LibraryClient probe = open()) {
             // An unreachable cluster is reported without that long wait.
-            return open(timeout(probe.nodes().stream().anyMatch(probe::serves) ? IMPORT_SECONDS : LONG_SECONDS));
+            return open(timeout(
+                    probe.nodes().stream().anyMatch(probe::serves) ? IMPORT_TIMEOUT_SECONDS : LONG_TIMEOUT_SECONDS));
         }
     }
 
@@ -76,13 +77,13 @@ final class ClusterOptions {
 
     /** Opens a client that gives each node the whole timeout. */
     LibraryClient openForSlowNode() {
-        Duration timeout = timeout(2 * DEFAULT_SECONDS);
+        Duration timeout = timeout(2 * DEFAULT_TIMEOUT_SECONDS);
         ClientSettings usual = settings(timeout);
         return open(new ClientSettings(usual.nodes(), usual.token(), timeout, timeout, usual.authority()));
     }
 
-    ClientSettings settingsForLong() {
-        return settings(timeout(LONG_SECONDS));
+    ClientSettings settingsWithLongTimeout() {
+        return settings(timeout(LONG_TIMEOUT_SECONDS));
     }
 
     private ClientSettings settings(Duration timeout) {
@@ -108,7 +109,7 @@ final class ClusterOptions {
     }
 
     Duration timeout() {
-        return timeout(DEFAULT_SECONDS);
+        return timeout(DEFAULT_TIMEOUT_SECONDS);
     }
 
     private Duration timeout(int usual) {

@@ -23,7 +23,7 @@ final class CommandList {
         ALL.put("doctor", DoctorCommand.class);
         ALL.put("seat", SeatsCommand.class);
         ALL.put("branch", BranchCommand.class);
-        ALL.put("library", LibraryCommand.class);
+        ALL.put("library", LibraryDetailsCommand.class);
         ALL.put("terms", TermsCommand.class);
         ALL.put("reservation", ReservationCommand.class);
         ALL.put("waitlist", WaitlistCommand.class);
@@ -66,7 +66,7 @@ final class CommandList {
 
     /** Adds all commands with their subcommands and options. */
     static void addAll(CommandLine main) {
-        ALL.keySet().forEach(name -> main.addSubcommand(name, complete(name)));
+        ALL.keySet().forEach(name -> main.addSubcommand(name, fullCommand(name)));
     }
 
     /**
@@ -79,17 +79,17 @@ final class CommandList {
                 .filter(argument -> !argument.startsWith("-"))
                 .findFirst()
                 .orElse("");
-        boolean alone = ALL.containsKey(named) && arguments[0].equals(named);
+        boolean isOnlyCommand = ALL.containsKey(named) && arguments[0].equals(named);
         ALL.forEach((name, type) -> {
             if (name.equals(named)) {
-                main.addSubcommand(name, complete(name));
-            } else if (!alone) {
-                main.addSubcommand(name, listed(type));
+                main.addSubcommand(name, fullCommand(name));
+            } else if (!isOnlyCommand) {
+                main.addSubcommand(name, helpStub(type));
             }
         });
     }
 
-    private static CommandLine complete(String name) {
+    private static CommandLine fullCommand(String name) {
         return switch (name) {
             case NodeCommand.NAME -> NodeCommand.commandLine();
             case SignInCommand.NAME -> SignInCommand.commandLine();
@@ -98,7 +98,7 @@ final class CommandList {
         };
     }
 
-    private static CommandLine listed(Class<?> type) {
+    private static CommandLine helpStub(Class<?> type) {
         Command annotation = type.getAnnotation(Command.class);
         CommandSpec spec = CommandSpec.create();
         spec.usageMessage().description(annotation.description()).hidden(annotation.hidden());

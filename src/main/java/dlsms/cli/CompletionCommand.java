@@ -1,6 +1,6 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;

@@ -1,7 +1,7 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 
 /** Asks the operator to confirm an irreversible action. */
 final class Confirmation {
@@ -9,8 +9,8 @@ final class Confirmation {
     private Confirmation() {}
 
     /** @throws FatalCondition if there is no terminal for the prompt */
-    static boolean given(Output output, String question) {
-        if (output.isForPrograms()) {
+    static boolean ask(Output output, String question) {
+        if (output.isJson()) {
             throw new FatalCondition(ExitCode.USAGE, "with --json nobody is asked whether this is meant: give --yes");
         }
         if (!hasTerminal()) {

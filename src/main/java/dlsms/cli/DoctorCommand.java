@@ -1,7 +1,7 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.Diagnosis;
 import dlsms.wire.v1.DoctorServiceGrpc;
 import dlsms.wire.v1.Finding;

@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import dlsms.client.ClusterError;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -12,15 +12,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Reports a failure as one line on stderr and as an exit code. */
 final class FailureReport {
 
-    private static final String NO_TOKEN = " (run it on a member's machine, as root or the node's user,"
+    private static final String TOKEN_HINT = " (run it on a member's machine, as root or the node's user,"
             + " or give a token: --token-file, or --data of a node here)";
 
-    private static final String WHICH_NODES =
+    private static final String NODES_HINT =
             " (say which nodes to ask, by their public gRPC ports: --nodes HOST:PORT,...; --timeout says for how long)";
 
     private FailureReport() {}
 
-    static int badArguments(ParameterException failure, String[] arguments) {
+    static int reportUsageError(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         PrintWriter err = command.getErr();
         err.println(oneLine(failure.getMessage()) + suggestion(failure) + " (try: "
@@ -37,18 +37,18 @@ final class FailureReport {
         return unmatched.getSuggestions().stream()
                 .findFirst()
                 .or(() -> failure.getCommandLine().getSubcommands().keySet().stream()
-                        .filter(name -> sorted(name).equals(sorted(typed)))
+                        .filter(name -> sortLetters(name).equals(sortLetters(typed)))
                         .findFirst())
-                .map(meant -> ", did you mean '" + meant + "'?")
+                .map(candidate -> ", did you mean '" + candidate + "'?")
                 .orElse("");
     }
 
     /** Sorts a word's letters to detect transpositions; picocli misses those near a word's start. */
-    private static String sorted(String word) {
+    private static String sortLetters(String word) {
         return word.chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
     }
 
-    static int failed(Exception failure, CommandLine command) {
+    static int report(Exception failure, CommandLine command) {
         PrintWriter err = command.getErr();
         ExitCode exitCode = exitCodeOf(failure);
         err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(textOf(failure)));
@@ -61,7 +61,7 @@ final class FailureReport {
 
     private static ExitCode exitCodeOf(Exception failure) {
         return switch (failure) {
-            case FatalCondition cannotServe -> cannotServe.exitCode();
+            case FatalCondition fatal -> fatal.exitCode();
             case ClusterError error when error.lacksMajority() -> ExitCode.NO_MAJORITY;
             case ClusterError error -> error.unreachable() ? ExitCode.CLUSTER_UNREACHABLE : ExitCode.CLUSTER_REFUSED;
             case Exception other -> ExitCode.UNEXPECTED;
@@ -70,7 +70,7 @@ final class FailureReport {
 
     private static String textOf(Exception failure) {
         return switch (failure) {
-            case FatalCondition cannotServe -> cannotServe.getMessage();
+            case FatalCondition fatal -> fatal.getMessage();
             case ClusterError error -> describe(error);
             case Exception other -> other.toString();
         };
@@ -83,14 +83,14 @@ final class FailureReport {
         if (error.unreachable()) {
             // Replace gRPC's message: it quotes the per-attempt timeout, which would suggest that --timeout was
             // ignored.
-            String why = error.code().equals("DEADLINE_EXCEEDED") ? "no answer in time" : error.getMessage();
-            return "no node can be reached: " + why + WHICH_NODES;
+            String reason = error.code().equals("DEADLINE_EXCEEDED") ? "no answer in time" : error.getMessage();
+            return "no node can be reached: " + reason + NODES_HINT;
         }
-        return oneLine(error.code() + ": " + error.getMessage() + times(error) + hint(error));
+        return oneLine(error.code() + ": " + error.getMessage() + describeTimes(error) + hint(error));
     }
 
     /** Describes the conflicting period and the earliest time at which the request would succeed. */
-    private static String times(ClusterError error) {
+    private static String describeTimes(ClusterError error) {
         String from = error.named().get("start_time");
         String possible = error.named().get("possible_from_time");
         return (from == null ? "" : ", from " + from + " to " + error.named().get("end_time"))
@@ -101,7 +101,7 @@ final class FailureReport {
         return switch (error.reason()) {
             case "CLOSING_HITS_RESERVATIONS", "SEAT_HAS_RESERVATIONS" -> " (--cancel-reservations does that)";
             case "NOT_LEADER" -> " (name all nodes with --nodes, or run it on the leader's machine)";
-            default -> error.code().equals("UNAUTHENTICATED") ? NO_TOKEN : "";
+            default -> error.code().equals("UNAUTHENTICATED") ? TOKEN_HINT : "";
         };
     }
 

@@ -17,11 +17,11 @@ final class FirstAnswer {
      *
      * @throws ClusterError if all nodes fail; a refusal takes precedence over a connection error
      */
-    static <T> T of(LibraryClient client, Function<NodeAddress, T> question) {
+    static <T> T of(LibraryClient client, Function<NodeAddress, T> query) {
         List<ClusterError> errors = new ArrayList<>();
         for (NodeAddress node : client.nodes()) {
             try {
-                return question.apply(node);
+                return query.apply(node);
             } catch (ClusterError e) {
                 errors.add(e);
             }

@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.protobuf.ByteString;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.FindHolidaysRequest;
 import dlsms.wire.v1.FindHolidaysResponse;
 import dlsms.wire.v1.Holiday;
@@ -61,7 +61,7 @@ final class HolidaysCommand implements Callable<Integer> {
         try (LibraryClient client = cluster.open()) {
             if (list) {
                 list(client, calendar);
-            } else if (!asks() || isConfirmed(list(client, calendar))) {
+            } else if (!needsConfirmation() || isConfirmed(list(client, calendar))) {
                 var request = ImportHolidaysRequest.newBuilder()
                         .setBranch(branch)
                         .setFile(calendar)
@@ -82,8 +82,8 @@ final class HolidaysCommand implements Callable<Integer> {
     }
 
     /** Scripts are never asked, because earlier releases didn't ask for confirmation. */
-    private boolean asks() {
-        return !yes && dates.isEmpty() && !output.isForPrograms() && Confirmation.hasTerminal();
+    private boolean needsConfirmation() {
+        return !yes && dates.isEmpty() && !output.isJson() && Confirmation.hasTerminal();
     }
 
     /** If no day is preselected, there is nothing to confirm, and the server explains what to do. */
@@ -91,7 +91,7 @@ final class HolidaysCommand implements Callable<Integer> {
         long days = found.getHolidaysList().stream().filter(Holiday::getClosed).count();
         String place = branch.isEmpty() ? "the library" : branch;
         return days == 0
-                || Confirmation.given(
+                || Confirmation.ask(
                         output, "Close " + place + " on " + days + (days == 1 ? " day" : " days") + "? Type yes: ");
     }
 

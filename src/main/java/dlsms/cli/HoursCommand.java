@@ -3,7 +3,7 @@ package dlsms.cli;
 import com.google.protobuf.Timestamp;
 import dlsms.client.LibraryClient;
 import dlsms.core.hours.ClockTime;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListOpenDaysRequest;
 import dlsms.wire.v1.ListOpenDaysResponse;
@@ -33,12 +33,12 @@ import picocli.CommandLine.Parameters;
         subcommands = {SpecialDayCommand.class, HolidaysCommand.class})
 final class HoursCommand {
 
-    private static final String CANCEL =
+    private static final String CANCEL_HELP =
             "shorten or cancel the reservations that fall into closed times; without this option, they prevent"
                     + " the change";
     private static final List<String> HEADER = List.of("BRANCH", "AREA", "TIME ZONE", "WEEK", "SPECIAL DAYS");
     private static final List<String> DAYS_HEADER = List.of("DATE", "OPEN", "REASON");
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
 
     @Command(name = "list", description = "Lists the opening hours of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
@@ -61,7 +61,7 @@ final class HoursCommand {
     int take(
             @Mixin TableFiles table,
             @Mixin TableFiles.ImportOptions options,
-            @Option(names = "--cancel-reservations", description = CANCEL) boolean cancel) {
+            @Option(names = "--cancel-reservations", description = CANCEL_HELP) boolean cancel) {
         return table.importTable(
                 ImportServiceGrpc.getImportOpeningHoursMethod(),
                 options,
@@ -116,7 +116,7 @@ final class HoursCommand {
     int set(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--cancel-reservations", description = CANCEL) boolean cancel,
+            @Option(names = "--cancel-reservations", description = CANCEL_HELP) boolean cancel,
             @Option(
                             names = "--reason",
                             paramLabel = "TEXT",
@@ -177,12 +177,12 @@ final class HoursCommand {
     }
 
     private static String time(Timestamp time, ZoneId zone) {
-        return TIME.format(Instant.ofEpochSecond(time.getSeconds()).atZone(zone));
+        return TIME_FORMAT.format(Instant.ofEpochSecond(time.getSeconds()).atZone(zone));
     }
 
     private static String end(Timestamp time, ZoneId zone) {
         String text = time(time, zone);
-        return text.equals(ClockTime.text(0)) ? ClockTime.text(24 * 60) : text;
+        return text.equals(ClockTime.format(0)) ? ClockTime.format(24 * 60) : text;
     }
 
     private static String orDash(String text) {

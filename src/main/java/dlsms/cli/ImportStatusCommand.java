@@ -3,8 +3,8 @@ package dlsms.cli;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.GetImportRequest;
 import dlsms.wire.v1.Import;
 import dlsms.wire.v1.ImportServiceGrpc;
@@ -41,7 +41,7 @@ final class ImportStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (LibraryClient client = cluster.openForLong()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             Optional<Import> found = find(client, id);
             if (found.isEmpty() && codes.isEmpty()) {
                 throw new FatalCondition(
@@ -49,7 +49,7 @@ final class ImportStatusCommand implements Callable<Integer> {
                         "no reachable node knows an import " + id
                                 + " of yours. Nodes forget imports after a day or a restart, but --codes still works");
             }
-            found.map(ImportStatusCommand::text).ifPresent(output::line);
+            found.map(ImportStatusCommand::text).ifPresent(output::printLine);
             codes.ifPresent(file -> saveCodes(client, file));
             output.end();
             return ExitCode.OK.number();
@@ -61,7 +61,7 @@ final class ImportStatusCommand implements Callable<Integer> {
                 .getNewAccountsList();
         TableFiles.createCodes(file, accounts.size());
         TableFiles.writeCodes(file, accounts);
-        output.line(
+        output.printLine(
                 accounts.isEmpty() ? "there are no unused codes" : "codes saved in " + file + ": " + accounts.size());
     }
 

@@ -18,17 +18,19 @@ import java.util.stream.StreamSupport;
 final class Json {
 
     /** Matches a whole JSON escape sequence, so that an escaped backslash is not taken as the start of another one. */
-    private static final Pattern ESCAPED = Pattern.compile("\\\\(u202[89]|.)");
+    private static final Pattern ESCAPE_SEQUENCE = Pattern.compile("\\\\(u202[89]|.)");
 
     private Json() {}
 
-    static String text(JsonElement value) {
+    static String format(JsonElement value) {
         String text = value instanceof JsonArray list
                 ? StreamSupport.stream(list.spliterator(), false)
                         .map(JsonElement::toString)
                         .collect(Collectors.joining(",\n ", "[", "]"))
                 : value.toString();
-        return ESCAPED.matcher(text).replaceAll(escaped -> Matcher.quoteReplacement(toReleasedEscape(escaped.group())));
+        return ESCAPE_SEQUENCE
+                .matcher(text)
+                .replaceAll(escaped -> Matcher.quoteReplacement(toReleasedEscape(escaped.group())));
     }
 
     /**
@@ -54,7 +56,7 @@ final class Json {
         return list;
     }
 
-    static JsonArray texts(List<String> texts) {
+    static JsonArray stringArray(List<String> texts) {
         return list(texts, JsonPrimitive::new);
     }
 

@@ -6,8 +6,8 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,37 +21,38 @@ final class JsonFile {
     private JsonFile() {}
 
     /** Reads a file that contains one JSON object or an array of objects. Fails if any object is invalid. */
-    static <M extends Message> List<M> readAll(Path file, Supplier<? extends Message.Builder> message, String what) {
+    static <M extends Message> List<M> readAll(
+            Path file, Supplier<? extends Message.Builder> message, String description) {
         try {
             JsonElement json = JsonParser.parseString(text(file));
             List<M> all = new ArrayList<>();
             for (JsonElement each : json.isJsonArray() ? json.getAsJsonArray().asList() : List.of(json)) {
                 Message.Builder builder = message.get();
-                merge(file, each.toString(), builder, what);
+                merge(file, each.toString(), builder, description);
                 @SuppressWarnings("unchecked") // the supplied builder builds messages of type M
                 M built = (M) builder.build();
                 all.add(built);
             }
             return all;
         } catch (JsonParseException e) {
-            throw new FatalCondition(ExitCode.USAGE, file + " has no " + what + ": " + e.getMessage());
+            throw new FatalCondition(ExitCode.USAGE, file + " has no " + description + ": " + e.getMessage());
         }
     }
 
     /**
      * Fills a message from a JSON file.
      *
-     * @param what a description of the expected content, for the error message
+     * @param description a description of the expected content, for the error message
      */
-    static void read(Path file, Message.Builder message, String what) {
-        merge(file, text(file), message, what);
+    static void read(Path file, Message.Builder message, String description) {
+        merge(file, text(file), message, description);
     }
 
-    private static void merge(Path file, String json, Message.Builder message, String what) {
+    private static void merge(Path file, String json, Message.Builder message, String description) {
         try {
             JsonFormat.parser().merge(json, message);
         } catch (InvalidProtocolBufferException e) {
-            throw new FatalCondition(ExitCode.USAGE, file + " has no " + what + ": " + e.getMessage());
+            throw new FatalCondition(ExitCode.USAGE, file + " has no " + description + ": " + e.getMessage());
         }
     }
 

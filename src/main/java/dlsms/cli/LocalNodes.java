@@ -1,9 +1,9 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
-import dlsms.server.NodeOption;
 import dlsms.server.SignInSettings;
+import dlsms.server.config.NodeOption;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ record LocalNodes(List<Path> roots) {
     static final String TOKEN_FILE = "operator-token";
 
     /** The data folder that the documentation recommends. */
-    private static final Path INSTALLED = Path.of("/var/lib/dlsms");
+    private static final Path DEFAULT_DATA_DIR = Path.of("/var/lib/dlsms");
 
     /**
      * Creates an instance that searches the installed node's data folder and those passed by the start scripts: the
@@ -30,26 +30,26 @@ record LocalNodes(List<Path> roots) {
                         Optional.ofNullable(System.getenv("DLSMS_CLUSTER_DIR")).map(Path::of),
                         Optional.of(Path.of("data", "cluster")),
                         Optional.of(Path.of("data")),
-                        ofHome("data", "cluster"),
-                        ofHome("data"),
-                        Optional.of(installed()))
+                        underHome("data", "cluster"),
+                        underHome("data"),
+                        Optional.of(installedDataDir()))
                 .flatMap(Optional::stream);
         return new LocalNodes(folders.map(Path::toAbsolutePath).distinct().toList());
     }
 
     /** Returns DLSMS_DATA from the environment or the package's settings, or else the usual folder. */
-    private static Path installed() {
+    private static Path installedDataDir() {
         String variable = NodeOption.DATA.variable();
         return Optional.ofNullable(System.getenv(variable))
                 .or(() -> Optional.of(NodeVariables.PACKAGE_CONFIG)
                         .filter(Files::isReadable)
-                        .map(file -> SignInSettings.variables(file).get(variable)))
+                        .map(file -> SignInSettings.readVariables(file).get(variable)))
                 .filter(folder -> !folder.isEmpty())
                 .map(Path::of)
-                .orElse(INSTALLED);
+                .orElse(DEFAULT_DATA_DIR);
     }
 
-    private static Optional<Path> ofHome(String first, String... more) {
+    private static Optional<Path> underHome(String first, String... more) {
         return Optional.ofNullable(System.getProperty("dlsms.home"))
                 .map(home -> Path.of(home).resolve(Path.of(first, more)));
     }

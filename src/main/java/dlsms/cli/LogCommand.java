@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AuditEntry;
 import dlsms.wire.v1.AuditServiceGrpc;
 import dlsms.wire.v1.ListAuditEntriesRequest;
@@ -59,7 +59,7 @@ final class LogCommand {
             @Mixin AuditFilter filter,
             @Option(names = "--save", paramLabel = "FILE", description = "save the result to a new CSV or .xlsx file")
                     Path file) {
-        ListAuditEntriesRequest.Builder request = filter.request().setPageSize(pages.size());
+        ListAuditEntriesRequest.Builder request = filter.request().setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
             List<AuditEntry> found = pages.read(
                     token -> client.call(
@@ -79,7 +79,7 @@ final class LogCommand {
 
     private static List<String> row(AuditEntry entry) {
         return List.of(
-                TimeText.of(entry.getCreateTime()),
+                TimeText.format(entry.getCreateTime()),
                 entry.getActor().isEmpty() ? "-" : entry.getActor(),
                 entry.getEvent(),
                 entry.getText().isEmpty() ? "-" : entry.getText(),
@@ -90,7 +90,7 @@ final class LogCommand {
         return List.of(
                 Long.toString(entry.getIndex()),
                 Long.toString(entry.getTerm()),
-                TimeText.of(entry.getCreateTime()),
+                TimeText.format(entry.getCreateTime()),
                 entry.getHash(),
                 entry.getText());
     }
@@ -99,7 +99,7 @@ final class LogCommand {
         var json = new JsonObject();
         json.addProperty("index", entry.getIndex());
         json.addProperty("term", entry.getTerm());
-        json.addProperty("time", TimeText.of(entry.getCreateTime()));
+        json.addProperty("time", TimeText.format(entry.getCreateTime()));
         json.addProperty("hash", entry.getHash());
         json.addProperty("entry", entry.getText());
         return json;

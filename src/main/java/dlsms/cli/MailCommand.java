@@ -1,9 +1,9 @@
 package dlsms.cli;
 
 import com.google.gson.JsonObject;
-import dlsms.server.ExitCode;
-import dlsms.server.MailTrial;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.tools.MailCheck;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -22,7 +22,7 @@ final class MailCommand {
     private MailCommand() {}
 
     static CommandLine commandLine() {
-        return NodeCommand.withTest(new MailCommand(), new Test());
+        return NodeCommand.withTestSubcommand(new MailCommand(), new Test());
     }
 
     /** The {@code mail test} command: sends a test email. */
@@ -49,20 +49,20 @@ final class MailCommand {
         @Override
         public Integer call() {
             Map<NodeOption, String> options =
-                    NodeCommand.given(spec.commandLine().getParseResult());
-            MailTrial result = MailTrial.run(options, variables.read(options), address);
+                    NodeCommand.matchedOptions(spec.commandLine().getParseResult());
+            MailCheck result = MailCheck.run(options, variables.read(options), address);
             output.print(() -> text(result), () -> json(result));
             return (result.problem().isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
         }
 
-        private String text(MailTrial result) {
+        private String text(MailCheck result) {
             return result.problem()
                     .map(why -> "WRONG  " + why)
                     .orElse(result.server() + " has accepted a mail to " + address
                             + ". If it doesn't arrive, look among the unwanted mails, and whether the address exists");
         }
 
-        private static JsonObject json(MailTrial result) {
+        private static JsonObject json(MailCheck result) {
             var json = new JsonObject();
             json.addProperty("server", result.server());
             json.addProperty("accepted", result.problem().isEmpty());

@@ -26,17 +26,18 @@ public final class Main {
     static final String VERSION = "DL-SMS 1.0.0";
 
     /** The security properties that set how many seconds the JVM caches DNS results. */
-    static final List<String> KEPT_NAMES = List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl");
+    static final List<String> DNS_CACHE_PROPERTIES =
+            List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl");
 
     public static void main(String[] arguments) {
-        LogLines.use();
+        LogLines.install();
         if (arguments.length > 0 && arguments[0].equals(NodeCommand.NAME)) {
             disableDnsCache();
-            NodeProcess.expectSignals();
-            NodeProcess.exit(node(Arrays.copyOfRange(arguments, 1, arguments.length)));
+            NodeProcess.installHandlers();
+            NodeProcess.exit(runNode(Arrays.copyOfRange(arguments, 1, arguments.length)));
         }
-        String[] asked = asked(arguments);
-        int exitCode = commandLineFor(asked).execute(asked);
+        String[] rewritten = rewriteHelp(arguments);
+        int exitCode = commandLineFor(rewritten).execute(rewritten);
         System.out.flush();
         System.err.flush();
         // System.exit would scan all libraries for a System.Logger just to log the exit.
@@ -44,7 +45,7 @@ public final class Main {
     }
 
     /** Turns {@code help seat} into {@code seat --help}. */
-    static String[] asked(String... arguments) {
+    static String[] rewriteHelp(String... arguments) {
         return arguments.length > 0 && arguments[0].equals("help")
                 ? Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help"))
                         .toArray(String[]::new)
@@ -59,27 +60,27 @@ public final class Main {
      * makes the JVM scan all libraries.
      */
     static void disableDnsCache() {
-        for (String kept : KEPT_NAMES) {
-            if (!"0".equals(Security.getProperty(kept))) {
-                Security.setProperty(kept, "0");
+        for (String property : DNS_CACHE_PROPERTIES) {
+            if (!"0".equals(Security.getProperty(property))) {
+                Security.setProperty(property, "0");
             }
         }
     }
 
     /** Starts a node without building the other commands. Skips picocli entirely if the options are simple. */
-    private static int node(String[] arguments) {
-        var plain = NodeCommand.plainOptions(arguments);
-        if (plain.isEmpty()) {
-            return nodeAlone().execute(arguments);
+    private static int runNode(String[] arguments) {
+        var options = NodeCommand.parseSimpleOptions(arguments);
+        if (options.isEmpty()) {
+            return nodeCommandLine().execute(arguments);
         }
         try {
-            return NodeCommand.serve(plain.get());
+            return NodeCommand.serve(options.get());
         } catch (Exception e) {
-            return FailureReport.failed(e, nodeAlone());
+            return FailureReport.report(e, nodeCommandLine());
         }
     }
 
-    static CommandLine nodeAlone() {
+    static CommandLine nodeCommandLine() {
         var commandLine = NodeCommand.commandLine();
         commandLine.getCommandSpec().name(NAME + " " + NodeCommand.NAME).version(VERSION);
         return configure(commandLine);
@@ -109,8 +110,8 @@ public final class Main {
     private static CommandLine configure(CommandLine commandLine) {
         // Treat an argument that starts with '@' as plain text, not as the name of an argument file.
         commandLine.setExpandAtFiles(false);
-        commandLine.setParameterExceptionHandler(FailureReport::badArguments);
-        commandLine.setExecutionExceptionHandler((failure, command, parsed) -> FailureReport.failed(failure, command));
+        commandLine.setParameterExceptionHandler(FailureReport::reportUsageError);
+        commandLine.setExecutionExceptionHandler((failure, command, parsed) -> FailureReport.report(failure, command));
         return commandLine;
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 final class ManPages {
 
     /** Options that every command has. The man pages omit them. */
-    private static final List<String> COMMON = List.of("--help", "--version");
+    private static final List<String> COMMON_OPTIONS = List.of("--help", "--version");
 
     private ManPages() {}
 
@@ -30,7 +30,7 @@ final class ManPages {
         Path folder = Files.createDirectories(Path.of(arguments[0]));
         CommandLine all = Main.commandLine();
         write(folder, all, overview(all));
-        for (CommandLine command : visible(all)) {
+        for (CommandLine command : visibleSubcommands(all)) {
             write(folder, command, page(command));
         }
     }
@@ -40,10 +40,10 @@ final class ManPages {
     }
 
     private static String overview(CommandLine all) {
-        String commands = visible(all).stream()
+        String commands = visibleSubcommands(all).stream()
                 .map(command -> term(command.getCommandName(), description(command.getCommandSpec())))
                 .collect(Collectors.joining());
-        return head(all)
+        return header(all)
                 + ".SH COMMANDS\nEach has a manual page of its own, such as dlsms\\-seat(1).\n"
                 + commands
                 + ".SH FILES\n"
@@ -55,22 +55,22 @@ final class ManPages {
     }
 
     private static String page(CommandLine command) {
-        String parts = visible(command).isEmpty() ? "" : ".SH COMMANDS\n" + parts(command);
-        return head(command)
+        String parts = visibleSubcommands(command).isEmpty() ? "" : ".SH COMMANDS\n" + subcommandSections(command);
+        return header(command)
                 + arguments(command.getCommandSpec(), ".SH OPTIONS\n")
                 + parts
                 + ".SH SEE ALSO\ndlsms(1)\n";
     }
 
-    private static String parts(CommandLine command) {
-        return visible(command).stream()
-                .map(part -> ".SS " + escaped(part.getCommandSpec().qualifiedName(" ")) + "\n"
-                        + text(description(part.getCommandSpec()))
-                        + arguments(part.getCommandSpec(), "") + parts(part))
+    private static String subcommandSections(CommandLine command) {
+        return visibleSubcommands(command).stream()
+                .map(subcommand -> ".SS " + escaped(subcommand.getCommandSpec().qualifiedName(" ")) + "\n"
+                        + text(description(subcommand.getCommandSpec()))
+                        + arguments(subcommand.getCommandSpec(), "") + subcommandSections(subcommand))
                 .collect(Collectors.joining());
     }
 
-    private static String head(CommandLine command) {
+    private static String header(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         return ".TH " + escaped(title(command).toUpperCase(Locale.ROOT)) + " 1 \"\" DL\\-SMS\n"
                 + ".SH NAME\n" + escaped(title(command)) + " \\- " + escaped(description(spec)) + "\n"
@@ -82,20 +82,21 @@ final class ManPages {
     }
 
     private static String arguments(CommandSpec spec, String heading) {
-        Stream<String> places = spec.positionalParameters().stream()
-                .filter(place -> !place.hidden())
-                .map(place -> term(label(place), description(place)));
+        Stream<String> positionals = spec.positionalParameters().stream()
+                .filter(positional -> !positional.hidden())
+                .map(positional -> term(label(positional), description(positional)));
         Stream<String> options = spec.options().stream()
-                .filter(option -> !option.hidden() && !COMMON.contains(option.longestName()))
+                .filter(option -> !option.hidden() && !COMMON_OPTIONS.contains(option.longestName()))
                 .map(option -> term(label(option), description(option)));
-        String all = Stream.concat(places, options).collect(Collectors.joining());
+        String all = Stream.concat(positionals, options).collect(Collectors.joining());
         return all.isEmpty() ? "" : heading + all;
     }
 
-    private static Collection<CommandLine> visible(CommandLine command) {
+    private static Collection<CommandLine> visibleSubcommands(CommandLine command) {
         return command.getSubcommands().values().stream()
                 .distinct()
-                .filter(part -> !part.getCommandSpec().usageMessage().hidden())
+                .filter(subcommand ->
+                        !subcommand.getCommandSpec().usageMessage().hidden())
                 .toList();
     }
 
@@ -114,7 +115,7 @@ final class ManPages {
         return switch (argument) {
             case OptionSpec option ->
                 String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
-            case PositionalParamSpec place -> place.paramLabel();
+            case PositionalParamSpec positional -> positional.paramLabel();
             default -> throw new IllegalStateException("an argument is an option or has a place");
         };
     }

@@ -3,8 +3,8 @@ package dlsms.cli;
 import com.google.gson.JsonObject;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.library.ChangeMemberRequest;
 import dlsms.wire.library.ListMembersResponse;
 import dlsms.wire.library.Member;
@@ -60,15 +60,15 @@ final class MemberCommand {
         try (LibraryClient client = cluster.open()) {
             var request = ChangeMemberRequest.newBuilder().setAdd(added).build();
             List<Member> members = change(client, request, member.substring(0, at), Optional::isPresent);
-            members.stream().filter(each -> each.getAddress().isEmpty()).forEach(this::warn);
+            members.stream().filter(each -> each.getAddress().isEmpty()).forEach(this::warnAboutMissingAddress);
             return print(output, members, "");
         }
     }
 
-    private void warn(Member hidden) {
+    private void warnAboutMissingAddress(Member unaddressed) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println("the new node can't reach " + hidden.getId() + ", which has no address: restart " + hidden.getId()
-                + " with --peers " + hidden.getId() + "@HOST:PORT");
+        err.println("the new node can't reach " + unaddressed.getId() + ", which has no address: restart "
+                + unaddressed.getId() + " with --peers " + unaddressed.getId() + "@HOST:PORT");
         err.flush();
     }
 
@@ -88,7 +88,7 @@ final class MemberCommand {
         try (LibraryClient client = cluster.open()) {
             while (true) {
                 try {
-                    return print(output, change(client, request, member, MemberCommand::votes), "");
+                    return print(output, change(client, request, member, MemberCommand::isVoter), "");
                 } catch (ClusterError e) {
                     if (!e.reason().equals("NOT_NOW") || System.nanoTime() > end) {
                         throw e;
@@ -110,13 +110,13 @@ final class MemberCommand {
         }
     }
 
-    private static boolean votes(Optional<Member> member) {
+    private static boolean isVoter(Optional<Member> member) {
         return member.filter(each -> each.getRole().equals("voter")).isPresent();
     }
 
     /** Changes the membership. If the response is lost, checks whether the change took effect and retries if not. */
     private static List<Member> change(
-            LibraryClient client, ChangeMemberRequest request, String id, Predicate<Optional<Member>> made) {
+            LibraryClient client, ChangeMemberRequest request, String id, Predicate<Optional<Member>> isApplied) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return client.changeMember(request).getMembersList();
@@ -125,7 +125,7 @@ final class MemberCommand {
                     throw e;
                 }
                 List<Member> now = client.members().getMembersList();
-                if (made.test(
+                if (isApplied.test(
                         now.stream().filter(member -> member.getId().equals(id)).findFirst())) {
                     return now;
                 }

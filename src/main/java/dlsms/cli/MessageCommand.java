@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.ListWaitingMessagesRequest;
 import dlsms.wire.v1.ListWaitingMessagesResponse;
 import dlsms.wire.v1.MessageQueueServiceGrpc;
@@ -44,7 +44,7 @@ final class MessageCommand {
                 Integer.toString(message.getUserId()),
                 message.getKind(),
                 Integer.toString(message.getAttempts()),
-                TimeText.of(message.getNextAttemptTime()),
+                TimeText.format(message.getNextAttemptTime()),
                 message.getProblem());
     }
 

@@ -1,8 +1,8 @@
 package dlsms.cli;
 
-import dlsms.server.NodeOption;
 import dlsms.server.NodeProcess;
-import dlsms.server.ServerConfig;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
@@ -49,7 +49,7 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     /** Builds a command with a {@code test} subcommand that accepts all node options. */
-    static CommandLine withTest(Object command, Callable<Integer> test) {
+    static CommandLine withTestSubcommand(Object command, Callable<Integer> test) {
         var tests = new CommandLine(test);
         withOptions(tests.getCommandSpec());
         return new CommandLine(command).addSubcommand(tests);
@@ -73,7 +73,7 @@ final class NodeCommand implements Callable<Integer> {
      * or is not of the form {@code --option value} ({@code --option} for a switch). The caller then lets picocli report
      * the error or show the help.
      */
-    static Optional<Map<NodeOption, String>> plainOptions(String... arguments) {
+    static Optional<Map<NodeOption, String>> parseSimpleOptions(String... arguments) {
         Map<String, NodeOption> known = new TreeMap<>();
         for (NodeOption option : NodeOption.values()) {
             known.put(option.flag(), option);
@@ -105,10 +105,10 @@ final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return serve(given(spec.commandLine().getParseResult()));
+        return serve(matchedOptions(spec.commandLine().getParseResult()));
     }
 
-    static Map<NodeOption, String> given(ParseResult arguments) {
+    static Map<NodeOption, String> matchedOptions(ParseResult arguments) {
         Map<NodeOption, String> values = new EnumMap<>(NodeOption.class);
         for (NodeOption option : NodeOption.values()) {
             if (arguments.hasMatchedOption(option.flag())) {

@@ -1,7 +1,7 @@
 package dlsms.cli;
 
-import dlsms.server.NodeOption;
 import dlsms.server.SignInSettings;
+import dlsms.server.config.NodeOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class NodeVariables {
     Map<String, String> read(Map<NodeOption, String> options) {
         Map<String, String> environment = new HashMap<>();
         if (variables != null || options.isEmpty() && Files.exists(PACKAGE_CONFIG)) {
-            environment.putAll(SignInSettings.variables(variables == null ? PACKAGE_CONFIG : variables));
+            environment.putAll(SignInSettings.readVariables(variables == null ? PACKAGE_CONFIG : variables));
         }
         environment.putAll(System.getenv());
         return environment;

@@ -23,11 +23,11 @@ final class Output {
 
     /** Prints the whole result as text or as JSON. Calls only the supplier of the requested format. */
     void print(Supplier<String> text, Supplier<JsonElement> value) {
-        print(json ? Json.text(value.get()) : text.get().stripTrailing());
+        print(json ? Json.format(value.get()) : text.get().stripTrailing());
     }
 
     /** Prints one line of a text result. With {@code --json}, {@link #end} prints all lines together. */
-    void line(String line) {
+    void printLine(String line) {
         if (json) {
             lines.add(line);
         } else {
@@ -35,23 +35,23 @@ final class Output {
         }
     }
 
-    /** Ends a result that was printed with {@link #line}. */
+    /** Ends a result that was printed with {@link #printLine}. */
     void end() {
         if (json) {
             var all = new JsonObject();
-            all.add("lines", Json.texts(lines));
-            print(Json.text(all));
+            all.add("lines", Json.stringArray(lines));
+            print(Json.format(all));
         }
     }
 
     /** Prints a remark on standard error, where it doesn't disturb programs that read the result. */
-    void remark(String text) {
+    void printNote(String text) {
         PrintWriter err = command.commandLine().getErr();
         err.println(text);
         err.flush();
     }
 
-    boolean isForPrograms() {
+    boolean isJson() {
         return json;
     }
 

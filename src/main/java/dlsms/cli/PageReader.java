@@ -1,7 +1,7 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -11,30 +11,30 @@ import picocli.CommandLine.Option;
 final class PageReader {
 
     /** The API's maximum page size. */
-    private static final int SIZE_MAX = 1_000;
+    private static final int PAGE_SIZE_MAX = 1_000;
 
     @Option(names = "--limit", paramLabel = "COUNT", description = "maximum number of results; all by default")
     private int limit = Integer.MAX_VALUE;
 
     /** Returns the page size to request. */
-    int size() {
+    int pageSize() {
         if (limit < 1) {
             throw new FatalCondition(ExitCode.USAGE, "--limit must be at least 1, not " + limit);
         }
-        return Math.min(limit, SIZE_MAX);
+        return Math.min(limit, PAGE_SIZE_MAX);
     }
 
     /**
      * Reads the pages in order and returns their elements.
      *
-     * @param ask fetches the page for a page token; the first page's token is empty
+     * @param fetchPage fetches the page for a page token; the first page's token is empty
      * @param nextToken extracts the next page token, which is empty on the last page
      */
-    <A, E> List<E> read(Function<String, A> ask, Function<A, List<E>> elements, Function<A, String> nextToken) {
+    <A, E> List<E> read(Function<String, A> fetchPage, Function<A, List<E>> elements, Function<A, String> nextToken) {
         List<E> found = new ArrayList<>();
         String token = "";
         do {
-            A page = ask.apply(token);
+            A page = fetchPage.apply(token);
             found.addAll(elements.apply(page));
             token = nextToken.apply(page);
         } while (!token.isEmpty() && found.size() < limit);

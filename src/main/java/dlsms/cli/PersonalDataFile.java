@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import com.google.gson.GsonBuilder;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.GetPersonalDataRequest;
 import dlsms.wire.v1.PersonalData;
 import dlsms.wire.v1.PrivacyServiceGrpc;
@@ -24,14 +24,14 @@ final class PersonalDataFile {
     private Output output;
 
     int save(String user, Path file) {
-        var request = GetPersonalDataRequest.newBuilder().setUser(ReservationCommand.name(user));
-        try (LibraryClient client = cluster.openForLong()) {
+        var request = GetPersonalDataRequest.newBuilder().setUser(ReservationCommand.userReference(user));
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             PersonalData data = client.callLong(PrivacyServiceGrpc.getGetPersonalDataMethod(), request.build());
             var gson =
                     new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
             write(file, gson.toJson(Json.of(data)) + "\n");
-            output.line(file + " is written");
-            data.getIncompleteList().forEach(list -> output.line("the list " + list + " may lack entries"));
+            output.printLine(file + " is written");
+            data.getIncompleteList().forEach(list -> output.printLine("the list " + list + " may lack entries"));
             output.end();
             return data.getIncompleteCount() == 0 ? ExitCode.OK.number() : ExitCode.PROBLEMS_FOUND.number();
         }

@@ -3,7 +3,7 @@ package dlsms.cli;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.DataPlace;
 import dlsms.wire.v1.GetPrivacyRecordRequest;
 import dlsms.wire.v1.PrivacyRecord;
@@ -43,8 +43,8 @@ final class PrivacyCommand implements Callable<Integer> {
         try (LibraryClient client = cluster.open()) {
             PrivacyRecord first = client.call(PrivacyServiceGrpc.getGetPrivacyRecordMethod(), REQUEST);
             Stream<PrivacyRecord> others = client.nodes().stream().flatMap(node -> recordAt(client, node).stream());
-            PrivacyRecord whole = joined(Stream.concat(Stream.of(first), others).toList());
-            output.print(() -> PrivacyText.of(whole), () -> Json.of(whole));
+            PrivacyRecord merged = merge(Stream.concat(Stream.of(first), others).toList());
+            output.print(() -> PrivacyText.of(merged), () -> Json.of(merged));
             return ExitCode.OK.number();
         }
     }
@@ -61,12 +61,12 @@ final class PrivacyCommand implements Callable<Integer> {
      * Merges the records of several nodes. Includes a storage location or a warning if any node reports it, but a
      * safeguard only if all nodes do.
      */
-    static PrivacyRecord joined(List<PrivacyRecord> records) {
+    static PrivacyRecord merge(List<PrivacyRecord> records) {
         PrivacyRecord first = records.getFirst();
-        List<String> asked =
+        List<String> queriedNodes =
                 records.stream().map(PrivacyRecord::getNode).distinct().sorted().toList();
-        var whole = first.toBuilder()
-                .setNode(String.join(", ", asked))
+        var merged = first.toBuilder()
+                .setNode(String.join(", ", queriedNodes))
                 .clearData()
                 .addAllData(union(records, PrivacyRecord::getDataList))
                 .clearReaders()
@@ -81,13 +81,13 @@ final class PrivacyCommand implements Callable<Integer> {
                 .clearWarnings()
                 .addAllWarnings(union(records, PrivacyRecord::getWarningsList));
         List<String> missing = first.getNodesList().stream()
-                .filter(node -> !asked.contains(node))
+                .filter(node -> !queriedNodes.contains(node))
                 .toList();
         if (!missing.isEmpty()) {
-            whole.addWarnings("This record lacks the options of " + String.join(", ", missing)
+            merged.addWarnings("This record lacks the options of " + String.join(", ", missing)
                     + ". Name all nodes with --nodes while they run.");
         }
-        return whole.build();
+        return merged.build();
     }
 
     private static <T> List<T> union(List<PrivacyRecord> records, Function<PrivacyRecord, List<T>> part) {
@@ -97,11 +97,11 @@ final class PrivacyCommand implements Callable<Integer> {
     private static List<DataPlace> places(List<PrivacyRecord> records) {
         Map<String, DataPlace> byId = new LinkedHashMap<>();
         union(records, PrivacyRecord::getPlacesList)
-                .forEach(place -> byId.merge(place.getId(), place, PrivacyCommand::joined));
+                .forEach(place -> byId.merge(place.getId(), place, PrivacyCommand::merge));
         return List.copyOf(byId.values());
     }
 
-    private static DataPlace joined(DataPlace one, DataPlace other) {
+    private static DataPlace merge(DataPlace one, DataPlace other) {
         return (one.getOn() ? one : other)
                 .toBuilder()
                         .clearAddresses()

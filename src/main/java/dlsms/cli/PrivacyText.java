@@ -22,11 +22,11 @@ final class PrivacyText {
     static String of(PrivacyRecord record) {
         List<DataPlace> used =
                 record.getPlacesList().stream().filter(DataPlace::getOn).toList();
-        return head(record)
+        return header(record)
                 + section("To look at", record.getWarningsList(), PrivacyText::item)
                 + section("Which data, why, and for how long", record.getDataList(), PrivacyText::category)
                 + section("Where they are, and who receives them", used, PrivacyText::place)
-                + switchedOff(record)
+                + disabledPlaces(record)
                 + section("Who sees them", record.getReadersList(), PrivacyText::reader)
                 + section("Safeguards", record.getSafeguardsList(), PrivacyText::item)
                 + """
@@ -41,7 +41,7 @@ final class PrivacyText {
                 """;
     }
 
-    private static String head(PrivacyRecord record) {
+    private static String header(PrivacyRecord record) {
         return "# Record of processing activities: seat reservations"
                 + (record.getLibrary().isEmpty() ? "" : " of " + escape(record.getLibrary()))
                 + "\n\n"
@@ -83,7 +83,7 @@ final class PrivacyText {
                 + detail("How long", place.getHowLong());
     }
 
-    private static String switchedOff(PrivacyRecord record) {
+    private static String disabledPlaces(PrivacyRecord record) {
         String off = record.getPlacesList().stream()
                 .filter(place -> !place.getOn())
                 .map(DataPlace::getTitle)

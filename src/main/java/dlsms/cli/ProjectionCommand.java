@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.library.ProjectionStatus;
 import dlsms.wire.v1.OperatorServiceGrpc;
@@ -41,7 +41,7 @@ final class ProjectionCommand {
                 } catch (ClusterError e) {
                     silent.add(e);
                     rows.add(List.of("-", e.unreachable() ? "unreachable" : "refused", node.toString()));
-                    json.add(StatusJson.silent(StatusResult.Silent.of(node, e)));
+                    json.add(StatusJson.failed(StatusResult.Failed.of(node, e)));
                 }
             }
             if (silent.size() == client.nodes().size()) {
@@ -63,14 +63,14 @@ final class ProjectionCommand {
                 projection.getState(),
                 known ? Long.toString(projection.getIndex()) : "-",
                 known ? Long.toString(projection.getLagEntries()) : "-",
-                known || projection.getLagMillis() > 0 ? seconds(projection) : "-",
+                known || projection.getLagMillis() > 0 ? lagSeconds(projection) : "-",
                 known ? Long.toString(projection.getEpoch()) : "-",
                 projection.getDatabase(),
                 projection.getProblem().isEmpty() ? "-" : projection.getProblem());
     }
 
     /** Returns the age of the oldest entry that is not yet in PostgreSQL, in seconds with one decimal place. */
-    static String seconds(ProjectionStatus projection) {
+    static String lagSeconds(ProjectionStatus projection) {
         return projection.getLagMillis() / 1_000 + "." + projection.getLagMillis() % 1_000 / 100;
     }
 
@@ -143,7 +143,7 @@ final class ProjectionCommand {
         json.addProperty("same", isSame(report));
         json.addProperty("index", report.getIndex());
         json.addProperty("rows", report.getRows());
-        json.add("differences", Json.texts(report.getDifferencesList()));
+        json.add("differences", Json.stringArray(report.getDifferencesList()));
         json.addProperty("more_differences", report.getMore());
         return json;
     }

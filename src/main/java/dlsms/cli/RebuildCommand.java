@@ -1,9 +1,9 @@
 package dlsms.cli;
 
 import com.google.gson.JsonObject;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
-import dlsms.server.RebuildTool;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
+import dlsms.server.tools.RebuildTool;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -51,15 +51,15 @@ final class RebuildCommand implements Callable<Integer> {
     public Integer call() {
         var tool = new RebuildTool(data, Optional.ofNullable(peers), Optional.ofNullable(tls));
         if (!force) {
-            tool.objection().ifPresent(why -> {
+            tool.findObstacle().ifPresent(why -> {
                 throw new FatalCondition(
                         ExitCode.CLUSTER_REFUSED, "nothing was deleted: " + why + " (--force deletes the data anyway)");
             });
         }
-        if (!yes && !Confirmation.given(output, "Delete log and state in " + data + "? Type yes: ")) {
+        if (!yes && !Confirmation.ask(output, "Delete log and state in " + data + "? Type yes: ")) {
             throw new FatalCondition(ExitCode.USAGE, "nothing was done");
         }
-        tool.empty();
+        tool.wipe();
         var json = new JsonObject();
         json.addProperty("emptied", data.toString());
         output.print(() -> data + " is empty: start the node with --peers", () -> json);

@@ -1,8 +1,8 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
-import dlsms.server.RecoveryTool;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
+import dlsms.server.tools.RecoveryTool;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,23 +35,23 @@ final class RecoverCommand implements Callable<Integer> {
     public Integer call() {
         var tool = new RecoveryTool(data);
         if (survivors == null) {
-            output.line(tool.position());
-            tool.standing().forEach(output::line);
+            output.printLine(tool.position());
+            tool.describeCluster().forEach(output::printLine);
         } else {
             RecoveryTool.Plan plan = tool.plan(survivors);
-            plan.lines().forEach(output::line);
+            plan.lines().forEach(output::printLine);
             if (!plan.done()) {
-                carryOut(tool, plan);
+                confirmAndExecute(tool, plan);
             }
         }
         output.end();
         return ExitCode.OK.number();
     }
 
-    private void carryOut(RecoveryTool tool, RecoveryTool.Plan plan) {
-        if (!yes && !Confirmation.given(output, "Go on without them? Type yes: ")) {
+    private void confirmAndExecute(RecoveryTool tool, RecoveryTool.Plan plan) {
+        if (!yes && !Confirmation.ask(output, "Go on without them? Type yes: ")) {
             throw new FatalCondition(ExitCode.USAGE, "nothing was done");
         }
-        tool.carryOut(plan).lines().forEach(output::line);
+        tool.execute(plan).lines().forEach(output::printLine);
     }
 }

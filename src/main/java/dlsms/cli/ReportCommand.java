@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AreaReport;
 import dlsms.wire.v1.BranchReport;
 import dlsms.wire.v1.GetBranchReportRequest;
@@ -39,7 +39,7 @@ final class ReportCommand implements Callable<Integer> {
             "NO-SHOWS");
     private static final List<String> LOANS_HEADER =
             List.of("LONG LOANS", "PLACES", "LENT NOW", "OUT OF ORDER", "OVERDUE KEYS");
-    private static final int HOUR_MINUTES = 60;
+    private static final int MINUTES_PER_HOUR = 60;
     private static final int PERCENT = 100;
 
     @Mixin
@@ -72,18 +72,18 @@ final class ReportCommand implements Callable<Integer> {
                 .setFirstDay(first)
                 .setLastDay(last);
         if (!year.isEmpty()) {
-            LocalDate begin = beginOfYear();
+            LocalDate begin = startOfYear();
             request.setFirstDay(begin.toString())
                     .setLastDay(begin.plusYears(1).minusDays(1).toString());
         }
-        try (LibraryClient client = cluster.openForLong()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             BranchReport report = client.callLong(ReportServiceGrpc.getGetBranchReportMethod(), request.build());
             output.print(() -> year.isEmpty() ? text(report) : yearText(report), () -> Json.of(report));
             return ExitCode.OK.number();
         }
     }
 
-    private LocalDate beginOfYear() {
+    private LocalDate startOfYear() {
         if (!year.matches("[0-9]{4}(-(0[1-9]|1[0-2]))?") || !(first + last).isEmpty()) {
             throw new FatalCondition(
                     ExitCode.USAGE,
@@ -101,7 +101,7 @@ final class ReportCommand implements Callable<Integer> {
         return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
                 + TextTable.of(YEAR_HEADER, rows, row -> row)
                 + "Occupancy is the mean share of seats in use while they were open (ISO 11620). Hours are seat hours."
-                + lentText(report);
+                + loansText(report);
     }
 
     private static List<String> row(String name, UseSummary use) {
@@ -110,8 +110,8 @@ final class ReportCommand implements Callable<Integer> {
                 use.hasOccupancyPercent() ? use.getOccupancyPercent() + " %" : "-",
                 Integer.toString(use.getPeakSeats()),
                 Integer.toString(use.getOpenDays()),
-                Long.toString(use.getPastOpenMinutes() / HOUR_MINUTES),
-                Long.toString(use.getUsedMinutes() / HOUR_MINUTES),
+                Long.toString(use.getPastOpenMinutes() / MINUTES_PER_HOUR),
+                Long.toString(use.getUsedMinutes() / MINUTES_PER_HOUR),
                 Integer.toString(use.getReservations()),
                 Integer.toString(use.getUsed()),
                 Integer.toString(use.getNoShows()));
@@ -119,15 +119,15 @@ final class ReportCommand implements Callable<Integer> {
 
     static String text(BranchReport report) {
         return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
-                + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row) + lentText(report);
+                + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row) + loansText(report);
     }
 
     /** Formats the loan section of the report. Returns an empty string if the branch has no loans. */
-    private static String lentText(BranchReport report) {
+    private static String loansText(BranchReport report) {
         String seats = report.getAreasList().stream()
                 .filter(area -> area.getLentSeats() > 0)
                 .map(area -> "\nLent seats in %s: %d. Their %d seat hours so far don't count as open."
-                        .formatted(area.getArea(), area.getLentSeats(), area.getPastLentMinutes() / HOUR_MINUTES))
+                        .formatted(area.getArea(), area.getLentSeats(), area.getPastLentMinutes() / MINUTES_PER_HOUR))
                 .collect(Collectors.joining());
         return report.getLoansCount() == 0
                 ? seats
@@ -147,15 +147,15 @@ final class ReportCommand implements Callable<Integer> {
         return List.of(
                 area.getArea(),
                 Integer.toString(area.getSeats()),
-                share(area.getReservedMinutes(), area.getOpenMinutes()),
-                share(area.getUsedMinutes(), area.getOpenMinutes()),
+                percentage(area.getReservedMinutes(), area.getOpenMinutes()),
+                percentage(area.getUsedMinutes(), area.getOpenMinutes()),
                 Integer.toString(area.getReservations()),
-                share(area.getNoShows(), area.getReservations()),
-                share(area.getCancelled(), area.getReservations()),
+                percentage(area.getNoShows(), area.getReservations()),
+                percentage(area.getCancelled(), area.getReservations()),
                 area.hasMedianWaitMinutes() ? area.getMedianWaitMinutes() + " min" : "-");
     }
 
-    private static String share(long part, long whole) {
+    private static String percentage(long part, long whole) {
         return whole == 0 ? "-" : PERCENT * part / whole + " %";
     }
 }

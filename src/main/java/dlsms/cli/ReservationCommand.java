@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.BatchCreateReservationsRequest;
 import dlsms.wire.v1.CancelReservationRequest;
 import dlsms.wire.v1.CheckInRequest;
@@ -43,12 +43,12 @@ final class ReservationCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,
-            @Parameters(paramLabel = "USER", description = WHO) String user,
+            @Parameters(paramLabel = "USER", description = USER_HELP) String user,
             @Option(names = "--upcoming", description = "only reservations that have not ended") boolean upcoming) {
         var request = ListReservationsRequest.newBuilder()
-                .setUser(name(user))
+                .setUser(userReference(user))
                 .setUpcomingOnly(upcoming)
-                .setPageSize(pages.size());
+                .setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
             List<Reservation> reservations = pages.read(
                     token -> client.call(
@@ -61,17 +61,17 @@ final class ReservationCommand {
     }
 
     /** The help text for arguments that identify a user. */
-    static final String WHO = "the student ID, or account:N if only the account's number is known";
+    static final String USER_HELP = "the student ID, or account:N if only the account's number is known";
 
-    private static final String ACCOUNT = "account:";
+    private static final String ACCOUNT_PREFIX = "account:";
 
     /**
      * Converts a user argument to the form that the API expects. A plain number is treated as a student ID, not as an
      * account ID.
      */
-    static String name(String user) {
-        return user.startsWith(ACCOUNT)
-                ? user.substring(ACCOUNT.length())
+    static String userReference(String user) {
+        return user.startsWith(ACCOUNT_PREFIX)
+                ? user.substring(ACCOUNT_PREFIX.length())
                 : user.matches("me|student:.*") ? user : "student:" + user;
     }
 
@@ -102,7 +102,7 @@ final class ReservationCommand {
     int make(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = WHO) String user,
+            @Parameters(paramLabel = "USER", description = USER_HELP) String user,
             @Parameters(paramLabel = "SEAT", arity = "1..*", description = "the seats' numbers") List<Integer> seats,
             @Mixin Times times,
             @Option(
@@ -112,10 +112,10 @@ final class ReservationCommand {
                             description = "the answer to the rule room_question")
                     String roomAnswer) {
         if (seats.size() > 1 || times.weeks > 0) {
-            return makeSeveral(cluster, output, batchRequest(user, seats, times, roomAnswer));
+            return createBatch(cluster, output, batchRequest(user, seats, times, roomAnswer));
         }
         var request = CreateReservationRequest.newBuilder()
-                .setUser(name(user))
+                .setUser(userReference(user))
                 .setSeatId(seats.getFirst())
                 .setRoomAnswer(roomAnswer)
                 .setStartTime(times.from)
@@ -130,7 +130,7 @@ final class ReservationCommand {
             String user, List<Integer> seats, Times times, String roomAnswer) {
         var each = SeatTime.newBuilder().setStartTime(times.from).setEndTime(times.to);
         return BatchCreateReservationsRequest.newBuilder()
-                .setUser(name(user))
+                .setUser(userReference(user))
                 .addAllReservations(
                         seats.stream().map(seat -> each.setSeatId(seat).build()).toList())
                 .setWeeks(times.weeks)
@@ -138,7 +138,7 @@ final class ReservationCommand {
                 .build();
     }
 
-    private static int makeSeveral(ClusterOptions cluster, Output output, BatchCreateReservationsRequest request) {
+    private static int createBatch(ClusterOptions cluster, Output output, BatchCreateReservationsRequest request) {
         try (LibraryClient client = cluster.open()) {
             return print(
                     output,
@@ -190,11 +190,13 @@ final class ReservationCommand {
     int sit(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = WHO) String user,
+            @Parameters(paramLabel = "USER", description = USER_HELP) String user,
             @Parameters(paramLabel = "SEAT", description = "the seat's number") int seat,
             @Option(names = "--to", paramLabel = "TIME", required = true, converter = TimeText.class) Timestamp to) {
-        var request =
-                SitDownRequest.newBuilder().setUser(name(user)).setSeatId(seat).setEndTime(to);
+        var request = SitDownRequest.newBuilder()
+                .setUser(userReference(user))
+                .setSeatId(seat)
+                .setEndTime(to);
         return callAndPrint(
                 cluster, output, client -> client.call(ReservationServiceGrpc.getSitDownMethod(), request.build()));
     }
@@ -298,7 +300,7 @@ final class ReservationCommand {
         List<String> header = new ArrayList<>(HEADER);
         header.addAll(List.of("MADE", "CHECKED IN"));
         output.print(
-                () -> table(header, List.of(reservation), ReservationCommand::longRow), () -> Json.of(reservation));
+                () -> table(header, List.of(reservation), ReservationCommand::detailedRow), () -> Json.of(reservation));
         return ExitCode.OK.number();
     }
 
@@ -314,10 +316,10 @@ final class ReservationCommand {
         return Stream.concat(cells.stream(), Stream.of(last)).toList();
     }
 
-    private static List<String> longRow(Reservation reservation) {
+    private static List<String> detailedRow(Reservation reservation) {
         List<String> row = new ArrayList<>(row(reservation));
-        row.add(TimeText.of(reservation.getCreateTime()));
-        row.add(reservation.hasCheckInTime() ? TimeText.of(reservation.getCheckInTime()) : "-");
+        row.add(TimeText.format(reservation.getCreateTime()));
+        row.add(reservation.hasCheckInTime() ? TimeText.format(reservation.getCheckInTime()) : "-");
         return row;
     }
 
@@ -325,8 +327,8 @@ final class ReservationCommand {
         return List.of(
                 Integer.toString(reservation.getId()),
                 reservation.getStatus().name().toLowerCase(Locale.ROOT),
-                TimeText.of(reservation.getStartTime()),
-                TimeText.of(reservation.getEndTime()),
+                TimeText.format(reservation.getStartTime()),
+                TimeText.format(reservation.getEndTime()),
                 Integer.toString(reservation.getSeatId()),
                 reservation.getBranch(),
                 reservation.getArea(),

@@ -1,7 +1,7 @@
 package dlsms.cli;
 
-import dlsms.server.DataTools;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.tools.DataTools;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -45,7 +45,7 @@ final class RestoreCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "newer data folder of a stopped node; users who were erased there are erased again,"
                     + " and keys that were withdrawn there stay withdrawn")
-    private Path newer;
+    private Path erasuresFrom;
 
     @Option(
             names = "--renew-secrets",
@@ -55,10 +55,10 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var wanted =
-                new DataTools.Restoring(file, data, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
-        String restored = DataTools.restore(wanted, Optional.ofNullable(newer), renewSecrets);
-        restored.lines().forEach(output::line);
+        var options = new DataTools.RestoreOptions(
+                file, data, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
+        String restored = DataTools.restore(options, Optional.ofNullable(erasuresFrom), renewSecrets);
+        restored.lines().forEach(output::printLine);
         output.end();
         return ExitCode.OK.number();
     }

@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.GetSettingsRequest;
 import dlsms.wire.v1.OperatorServiceGrpc;
 import dlsms.wire.v1.Settings;
@@ -34,7 +34,7 @@ final class RetentionCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             description = "1 to 36500 days; if omitted, shows the current setting")
-    private String wanted;
+    private String retentionDays;
 
     @Option(
             names = "--keep-names",
@@ -47,7 +47,7 @@ final class RetentionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var change = UpdateSettingsRequest.newBuilder();
-        days(wanted).ifPresent(days -> {
+        days(retentionDays).ifPresent(days -> {
             change.getSettingsBuilder().setRetentionDays(days);
             change.getUpdateMaskBuilder().addPaths("retention_days");
         });
@@ -84,17 +84,17 @@ final class RetentionCommand implements Callable<Integer> {
         return days == 0 ? FOREVER : days + " days";
     }
 
-    private static OptionalInt days(String wanted) {
-        if (wanted.isEmpty()) {
+    private static OptionalInt days(String argument) {
+        if (argument.isEmpty()) {
             return OptionalInt.empty();
         }
-        if (wanted.equals(FOREVER)) {
+        if (argument.equals(FOREVER)) {
             return OptionalInt.of(0);
         }
-        if (!wanted.matches("[1-9][0-9]{0,4}") || Integer.parseInt(wanted) > DAYS_MAX) {
+        if (!argument.matches("[1-9][0-9]{0,4}") || Integer.parseInt(argument) > DAYS_MAX) {
             throw new FatalCondition(
-                    ExitCode.USAGE, "the retention is 1 to " + DAYS_MAX + " days or 'forever', not '" + wanted + "'");
+                    ExitCode.USAGE, "the retention is 1 to " + DAYS_MAX + " days or 'forever', not '" + argument + "'");
         }
-        return OptionalInt.of(Integer.parseInt(wanted));
+        return OptionalInt.of(Integer.parseInt(argument));
     }
 }

@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import com.google.gson.JsonPrimitive;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.BookingRulesServiceGrpc;
 import dlsms.wire.v1.BookingRulesTrial;
@@ -113,7 +113,7 @@ final class RulesCommand {
                         + " Seats would have been free for %,d more hours.%s%s")
                 .formatted(
                         trial.getReservationCount(),
-                        TimeText.of(trial.getSinceTime()),
+                        TimeText.format(trial.getSinceTime()),
                         trial.getRefusedCount(),
                         trial.getFreedMinutes() / 60,
                         trial.getReasonsList().stream()

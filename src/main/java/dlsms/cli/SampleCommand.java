@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import dlsms.client.ClusterError;
 import dlsms.sample.SampleLibrary;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,9 +24,9 @@ final class SampleCommand implements Callable<Integer> {
     static final String NAME = "sample-library";
 
     /** The output line that {@code bin/dlsms-cluster} waits for. */
-    private static final String HAS_PEOPLE = "the sample library has its people";
+    private static final String READY_LINE = "the sample library has its people";
 
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
@@ -46,16 +46,17 @@ final class SampleCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private boolean isFurnished;
+    private boolean isSetUp;
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var library = new SampleLibrary(cluster.settingsForLong(), Instant::now, SampleLibrary.HISTORY_DAYS)) {
+        try (var library =
+                new SampleLibrary(cluster.settingsWithLongTimeout(), Instant::now, SampleLibrary.HISTORY_DAYS)) {
             awaitSampleData(library);
             int failures = 0;
             while (failures < FAILURES_MAX) {
-                failures = live(library) ? 0 : failures + 1;
-                Thread.sleep(failures == 0 ? PACE : RETRY_DELAY);
+                failures = tick(library) ? 0 : failures + 1;
+                Thread.sleep(failures == 0 ? TICK_INTERVAL : RETRY_DELAY);
             }
         }
         throw new FatalCondition(
@@ -65,27 +66,27 @@ final class SampleCommand implements Callable<Integer> {
     /** Waits until a new cluster has written its operator token and loaded its built-in sample data. */
     private void awaitSampleData(SampleLibrary library) throws InterruptedException {
         Instant deadline = Instant.now().plus(cluster.timeout().multipliedBy(6));
-        String why = "the nodes have no sample data";
+        String reason = "the nodes have no sample data";
         while (Instant.now().isBefore(deadline)) {
             try {
                 if (library.canBegin()) {
                     return;
                 }
             } catch (ClusterError e) {
-                why = e.getMessage();
+                reason = e.getMessage();
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        throw new FatalCondition(ExitCode.CLUSTER_REFUSED, "the sample library can't begin: " + why);
+        throw new FatalCondition(ExitCode.CLUSTER_REFUSED, "the sample library can't begin: " + reason);
     }
 
-    private boolean live(SampleLibrary library) {
+    private boolean tick(SampleLibrary library) {
         try {
-            if (!isFurnished) {
-                library.furnish(StaffCommand.readPassword(passwordFile));
-                isFurnished = true;
+            if (!isSetUp) {
+                library.setUp(StaffCommand.readPassword(passwordFile));
+                isSetUp = true;
             }
-            library.live(() -> printLine(HAS_PEOPLE)).ifPresent(this::printLine);
+            library.tick(() -> printLine(READY_LINE)).ifPresent(this::printLine);
             return true;
         } catch (ClusterError e) {
             printLine("the visitors wait: " + e.getMessage());

@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.SeatClosing;
 import dlsms.wire.v1.SeatPosition;
 import dlsms.wire.v1.UpdateSeatRequest;
@@ -92,7 +92,7 @@ final class SeatChanges {
             description = "move the reservations to similar seats, and cancel those that can't be moved")
     private boolean move;
 
-    UpdateSeatRequest of(int seat) {
+    UpdateSeatRequest toRequest(int seat) {
         var request = UpdateSeatRequest.newBuilder()
                 .setSeatId(seat)
                 .setCancelReservations(cancel)
@@ -102,8 +102,8 @@ final class SeatChanges {
         Optional.ofNullable(people).ifPresent(request::setPeople);
         Optional.ofNullable(area).ifPresent(request::setArea);
         Optional.ofNullable(note).ifPresent(request::setNote);
-        with.forEach(feature -> set(request, feature, true));
-        without.forEach(feature -> set(request, feature, false));
+        with.forEach(feature -> setFeature(request, feature, true));
+        without.forEach(feature -> setFeature(request, feature, false));
         if (!position.isEmpty()) {
             if (position.size() != 2) {
                 throw new FatalCondition(ExitCode.USAGE, "--position is two numbers, such as 2500,4000");
@@ -132,10 +132,10 @@ final class SeatChanges {
         return request.build();
     }
 
-    private static void set(UpdateSeatRequest.Builder request, String feature, boolean has) {
+    private static void setFeature(UpdateSeatRequest.Builder request, String feature, boolean isPresent) {
         if (!FEATURES.contains(feature)) {
             throw new FatalCondition(ExitCode.USAGE, "'" + feature + "' is none of " + String.join(", ", FEATURES));
         }
-        request.setField(UpdateSeatRequest.getDescriptor().findFieldByName(feature), has);
+        request.setField(UpdateSeatRequest.getDescriptor().findFieldByName(feature), isPresent);
     }
 }

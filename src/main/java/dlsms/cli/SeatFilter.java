@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.ListSeatsRequest;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListSeatReservationsRequest;
@@ -29,7 +29,7 @@ final class SeatsCommand {
 
     @Command(name = "list", description = "Lists seats and shows whether they can be reserved. Times are UTC.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin SeatFilter filter, @Mixin PageReader pages) {
-        ListSeatsRequest.Builder request = filter.request().setPageSize(pages.size());
+        ListSeatsRequest.Builder request = filter.request().setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
             List<Seat> seats = pages.read(
                     token -> client.call(
@@ -57,7 +57,7 @@ final class SeatsCommand {
         if (!seat.getAvailable()) {
             return "no";
         }
-        return seat.hasAvailableUntil() ? "until " + TimeText.of(seat.getAvailableUntil()) : "yes";
+        return seat.hasAvailableUntil() ? "until " + TimeText.format(seat.getAvailableUntil()) : "yes";
     }
 
     @Command(
@@ -111,7 +111,7 @@ final class SeatsCommand {
             @Mixin SeatChanges changes,
             @Parameters(paramLabel = "SEAT", description = "the seat's number") int seat) {
         try (LibraryClient client = cluster.open()) {
-            Seat changed = client.call(SeatServiceGrpc.getUpdateSeatMethod(), changes.of(seat));
+            Seat changed = client.call(SeatServiceGrpc.getUpdateSeatMethod(), changes.toRequest(seat));
             output.print(() -> TextTable.of(HEADER, List.of(changed), SeatsCommand::row), () -> Json.of(changed));
             return ExitCode.OK.number();
         }

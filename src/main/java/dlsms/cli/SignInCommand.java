@@ -2,10 +2,10 @@ package dlsms.cli;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dlsms.server.ExitCode;
-import dlsms.server.NodeOption;
 import dlsms.server.SignInSettings;
 import dlsms.server.SignInSettings.Report;
+import dlsms.server.config.NodeOption;
+import dlsms.server.exit.ExitCode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -26,7 +26,7 @@ final class SignInCommand {
     private SignInCommand() {}
 
     static CommandLine commandLine() {
-        return NodeCommand.withTest(new SignInCommand(), new Test());
+        return NodeCommand.withTestSubcommand(new SignInCommand(), new Test());
     }
 
     /** The {@code sign-in test} command. */
@@ -50,11 +50,11 @@ final class SignInCommand {
         @Override
         public Integer call() {
             Map<NodeOption, String> options =
-                    NodeCommand.given(spec.commandLine().getParseResult());
+                    NodeCommand.matchedOptions(spec.commandLine().getParseResult());
             List<Report> reports = SignInSettings.test(options, variables.read(options));
             output.print(() -> reports.stream().map(Test::text).collect(Collectors.joining("\n")), () -> json(reports));
-            boolean isFine = reports.stream().allMatch(each -> each.problems().isEmpty());
-            return (isFine ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
+            boolean isOk = reports.stream().allMatch(each -> each.problems().isEmpty());
+            return (isOk ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
         }
 
         private static String text(Report report) {
@@ -69,11 +69,11 @@ final class SignInCommand {
         private static JsonArray json(List<Report> reports) {
             var all = new JsonArray();
             for (Report each : reports) {
-                var one = new JsonObject();
-                one.addProperty("service", each.subject());
-                one.add("problems", Json.texts(each.problems()));
-                one.add("notes", Json.texts(each.notes()));
-                all.add(one);
+                var entry = new JsonObject();
+                entry.addProperty("service", each.subject());
+                entry.add("problems", Json.stringArray(each.problems()));
+                entry.add("notes", Json.stringArray(each.notes()));
+                all.add(entry);
             }
             return all;
         }

@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.OpenTime;
 import dlsms.wire.v1.OpeningHours;
 import dlsms.wire.v1.OpeningHoursServiceGrpc;
@@ -71,7 +71,8 @@ final class SpecialDayCommand implements Callable<Integer> {
             request.addSpecialDays(SpecialDay.newBuilder()
                     .setDate(date)
                     .setReason(reason)
-                    .addAllOpenTimes(times.stream().map(SpecialDayCommand::time).toList()));
+                    .addAllOpenTimes(
+                            times.stream().map(SpecialDayCommand::parseOpenTime).toList()));
         }
         try (LibraryClient client = cluster.open()) {
             OpeningHours set = client.call(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
@@ -80,7 +81,7 @@ final class SpecialDayCommand implements Callable<Integer> {
         }
     }
 
-    private static OpenTime time(String text) {
+    private static OpenTime parseOpenTime(String text) {
         String[] ends = text.split("[-–]", -1);
         if (ends.length != 2) {
             throw new FatalCondition(ExitCode.USAGE, "'" + text + "' is no time of opening, such as 08:00-12:00");

@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.CreateUserRequest;
 import java.io.IOException;

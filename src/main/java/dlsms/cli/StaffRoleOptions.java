@@ -33,7 +33,7 @@ final class StaffRoleOptions {
     private List<String> branches;
 
     /** Returns the role and its branches, or empty if neither option was given. */
-    Optional<Branches> given() {
+    Optional<Branches> toBranches() {
         if (role == null && branches == null) {
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package dlsms.cli;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.threads.Threads;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.library.VotersAnswering;
@@ -56,15 +56,15 @@ final class StatusCommand implements Callable<Integer> {
                 ExecutorService threads = Executors.newThreadPerTaskExecutor(
                         Threads.named("status").factory())) {
             List<Future<StatusResult>> answers = client.nodes().stream()
-                    .map(node -> threads.submit(() -> ask(client, node)))
+                    .map(node -> threads.submit(() -> queryStatus(client, node)))
                     .toList();
             for (Future<StatusResult> answer : answers) {
                 statuses.add(answer.get());
             }
         }
         output.print(() -> StatusTable.of(statuses, hash), () -> StatusJson.of(statuses));
-        withoutMajority(statuses).ifPresent(this::warn);
-        differingSecrets(statuses).ifPresent(this::warn);
+        lostMajorityWarning(statuses).ifPresent(this::warn);
+        differingSecretsWarning(statuses).ifPresent(this::warn);
         if (answers(statuses).stream().anyMatch(status -> !status.getLeaderId().isEmpty())) {
             messageProblems().forEach(this::warn);
         }
@@ -76,7 +76,7 @@ final class StatusCommand implements Callable<Integer> {
             ListWaitingMessagesResponse waiting = client.call(
                     MessageQueueServiceGrpc.getListWaitingMessagesMethod(),
                     ListWaitingMessagesRequest.getDefaultInstance());
-            Stream<String> off = client
+            Stream<String> disabledWebhooks = client
                     .call(MessageQueueServiceGrpc.getListWebhooksMethod(), ListWebhooksRequest.getDefaultInstance())
                     .getWebhooksList()
                     .stream()
@@ -87,23 +87,23 @@ final class StatusCommand implements Callable<Integer> {
                     .limit(1)
                     .map(first -> waiting.getTotal() + " messages to people wait, see 'dlsms message list': "
                             + first.getProblem());
-            return Stream.concat(failed, off).toList();
+            return Stream.concat(failed, disabledWebhooks).toList();
         } catch (ClusterError e) {
             return List.of(); // the node runs an older release, or no node is reachable
         }
     }
 
-    private StatusResult ask(LibraryClient client, NodeAddress node) {
+    private StatusResult queryStatus(LibraryClient client, NodeAddress node) {
         try {
             return new StatusResult.Answered(node, client.status(node, hash));
         } catch (ClusterError e) {
-            return StatusResult.Silent.of(node, e);
+            return StatusResult.Failed.of(node, e);
         }
     }
 
-    private void warn(String why) {
+    private void warn(String warning) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(spec.qualifiedName() + ": " + why);
+        err.println(spec.qualifiedName() + ": " + warning);
         err.flush();
     }
 
@@ -111,12 +111,13 @@ final class StatusCommand implements Callable<Integer> {
      * Returns a warning if the cluster has lost its majority. Returns empty if any node knows a leader, because the
      * nodes that report the loss may just be partitioned from that leader.
      */
-    private static Optional<String> withoutMajority(List<StatusResult> statuses) {
+    private static Optional<String> lostMajorityWarning(List<StatusResult> statuses) {
         List<GetStatusResponse> answers = answers(statuses);
-        boolean led = answers.stream().anyMatch(status -> !status.getLeaderId().isEmpty());
+        boolean hasLeader =
+                answers.stream().anyMatch(status -> !status.getLeaderId().isEmpty());
         return answers.stream()
                 .map(GetStatusResponse::getVoters)
-                .filter(voters -> voters.getMajorityLost() && !led)
+                .filter(voters -> voters.getMajorityLost() && !hasLeader)
                 .max(Comparator.comparingInt(VotersAnswering::getAnswering))
                 .map(voters -> voters.getSentence() + " (away: " + String.join(", ", voters.getAwayList()) + ")");
     }
@@ -125,7 +126,7 @@ final class StatusCommand implements Callable<Integer> {
      * Returns a warning if nodes have different token secrets. A user who signs in at one such node is then rejected by
      * another.
      */
-    private static Optional<String> differingSecrets(List<StatusResult> statuses) {
+    private static Optional<String> differingSecretsWarning(List<StatusResult> statuses) {
         String pairs = answers(statuses).stream()
                 .filter(status -> status.getTokenSecretsDifferCount() > 0)
                 .map(status -> status.getNodeId() + " from " + String.join(", ", status.getTokenSecretsDifferList()))
@@ -143,14 +144,14 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private static ExitCode exitCodeOf(List<StatusResult> statuses) {
-        if (withoutMajority(statuses).isPresent()) {
+        if (lostMajorityWarning(statuses).isPresent()) {
             return ExitCode.NO_MAJORITY;
         }
         if (statuses.stream().anyMatch(StatusResult.Answered.class::isInstance)) {
             return ExitCode.OK;
         }
         boolean refused =
-                statuses.stream().anyMatch(status -> status instanceof StatusResult.Silent silent && silent.refused());
+                statuses.stream().anyMatch(status -> status instanceof StatusResult.Failed silent && silent.refused());
         return refused ? ExitCode.CLUSTER_REFUSED : ExitCode.CLUSTER_UNREACHABLE;
     }
 }

@@ -22,13 +22,13 @@ final class StatusJson {
     private static JsonObject object(StatusResult status) {
         return switch (status) {
             case StatusResult.Answered answered -> answered(answered);
-            case StatusResult.Silent silent -> silent(silent);
+            case StatusResult.Failed silent -> failed(silent);
         };
     }
 
-    static JsonObject silent(StatusResult.Silent silent) {
+    static JsonObject failed(StatusResult.Failed silent) {
         JsonObject json = node(silent.address(), silent.refused());
-        json.addProperty("error", silent.why());
+        json.addProperty("error", silent.reason());
         return json;
     }
 
@@ -61,8 +61,8 @@ final class StatusJson {
         addMachine(json, status);
         addLevel(json, status);
         json.add("voters", voters(status));
-        json.add("token_secrets", Json.texts(status.getTokenSecretsList()));
-        json.add("token_secrets_differ", Json.texts(status.getTokenSecretsDifferList()));
+        json.add("token_secrets", Json.stringArray(status.getTokenSecretsList()));
+        json.add("token_secrets_differ", Json.stringArray(status.getTokenSecretsDifferList()));
         json.add("projection", projection(status));
         json.add("members", Json.list(status.getMembersList(), StatusJson::member));
         json.add("peers", Json.list(status.getPeersList(), StatusJson::peer));

@@ -16,11 +16,11 @@ sealed interface StatusResult {
      *
      * @param refused true if the node answered with an error, false if it was unreachable
      */
-    record Silent(NodeAddress address, boolean refused, String why) implements StatusResult {
+    record Failed(NodeAddress address, boolean refused, String reason) implements StatusResult {
 
-        static Silent of(NodeAddress node, ClusterError error) {
+        static Failed of(NodeAddress node, ClusterError error) {
             boolean refused = !error.unreachable();
-            return new Silent(node, refused, refused ? FailureReport.describe(error) : "unreachable");
+            return new Failed(node, refused, refused ? FailureReport.describe(error) : "unreachable");
         }
     }
 }

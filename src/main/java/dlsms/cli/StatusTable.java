@@ -55,37 +55,37 @@ final class StatusTable {
             "PEERS' MATCH");
 
     /** The clock offset at which a node starts to log a warning. */
-    private static final long CLOCK_OFF_MILLIS = 1_000;
+    private static final long CLOCK_OFFSET_WARNING_MILLIS = 1_000;
 
     private StatusTable() {}
 
     static String of(List<StatusResult> statuses, boolean withHash) {
-        boolean named = statuses.stream()
+        boolean showsRelease = statuses.stream()
                 .anyMatch(status -> status instanceof StatusResult.Answered answered
                         && !answered.status().getRelease().isEmpty());
         List<List<String>> rows = new ArrayList<>();
-        List<String> header = named ? plus(HEADER, "RELEASE") : HEADER;
-        rows.add(withHash ? plus(header, "STATE HASH", "LOG HASH") : header);
+        List<String> header = showsRelease ? append(HEADER, "RELEASE") : HEADER;
+        rows.add(withHash ? append(header, "STATE HASH", "LOG HASH") : header);
         for (StatusResult status : statuses) {
             rows.add(
                     switch (status) {
                         case StatusResult.Answered answered ->
                             withHash
-                                    ? plus(
-                                            row(answered, named),
+                                    ? append(
+                                            row(answered, showsRelease),
                                             answered.status().getStateHash(),
                                             answered.status().getLogHash())
-                                    : row(answered, named);
-                        case StatusResult.Silent silent ->
-                            List.of("-", silent.address().toString(), silent.why());
+                                    : row(answered, showsRelease);
+                        case StatusResult.Failed silent ->
+                            List.of("-", silent.address().toString(), silent.reason());
                     });
         }
         return TextTable.of(rows);
     }
 
-    private static List<String> row(StatusResult.Answered answered, boolean named) {
+    private static List<String> row(StatusResult.Answered answered, boolean showsRelease) {
         String release = answered.status().getRelease();
-        return named ? plus(row(answered), release.isEmpty() ? "-" : release) : row(answered);
+        return showsRelease ? append(row(answered), release.isEmpty() ? "-" : release) : row(answered);
     }
 
     private static List<String> row(StatusResult.Answered answered) {
@@ -115,8 +115,10 @@ final class StatusTable {
         if (status.getClocksAgree().isEmpty()) {
             return "-";
         }
-        long off = status.getClockOffsetMillis();
-        String offset = Math.abs(off) < CLOCK_OFF_MILLIS ? "good" : String.format(Locale.ROOT, "%+.1fs", off / 1e3);
+        long offsetMillis = status.getClockOffsetMillis();
+        String offset = Math.abs(offsetMillis) < CLOCK_OFFSET_WARNING_MILLIS
+                ? "good"
+                : String.format(Locale.ROOT, "%+.1fs", offsetMillis / 1e3);
         return status.getClocksAgree().equals("yes") ? offset : status.getClocksAgree();
     }
 
@@ -137,7 +139,7 @@ final class StatusTable {
         boolean lags = projection.hasIndex() || projection.getLagMillis() > 0;
         return projection.getState()
                 + (projection.hasIndex() ? ":-" + projection.getLagEntries() : "")
-                + (lags ? "(" + ProjectionCommand.seconds(projection) + "s)" : "");
+                + (lags ? "(" + ProjectionCommand.lagSeconds(projection) + "s)" : "");
     }
 
     /** Returns the node's Raft role, or {@code learner} or {@code returning} for a non-voting member. */
@@ -159,7 +161,7 @@ final class StatusTable {
                 .collect(Collectors.joining(" "));
     }
 
-    private static List<String> plus(List<String> row, String... more) {
+    private static List<String> append(List<String> row, String... more) {
         List<String> longer = new ArrayList<>(row);
         longer.addAll(List.of(more));
         return longer;

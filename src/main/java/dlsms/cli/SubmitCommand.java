@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.library.OperationResponse;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,14 +1,13 @@
 package dlsms.cli;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.integration.sheet.SheetWriter;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.threads.Threads;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.ImportProblem;
@@ -23,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,14 +41,14 @@ import picocli.CommandLine.Parameters;
 /** Imports and exports spreadsheet files, such as lists of people or seats. */
 final class TableFiles {
 
-    private static final List<String> PROBLEMS = List.of("ROW", "COLUMN", "PROBLEM");
-    private static final List<String> ROWS = List.of("ROW", "", "WHO OR WHAT", "DETAILS");
+    private static final List<String> PROBLEMS_HEADER = List.of("ROW", "COLUMN", "PROBLEM");
+    private static final List<String> ROWS_HEADER = List.of("ROW", "", "WHO OR WHAT", "DETAILS");
 
     /** The maximum number of rows to print. */
     private static final int LINES_MAX = 50;
 
     /** The size up to which an import usually ends before anybody could interrupt it and need its id. */
-    private static final int QUICK_BYTES_MAX = 64 << 10;
+    private static final int QUICK_IMPORT_BYTES_MAX = 64 << 10;
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
@@ -152,7 +152,7 @@ final class TableFiles {
                 if (done.getSkippedCount() > 0) {
                     options.skipped.ifPresent(path -> writeSkipped(path, withFile));
                 }
-                return print(whole(report, done), options);
+                return print(combinedReport(report, done), options);
             }
             return print(report, options);
         }
@@ -162,15 +162,15 @@ final class TableFiles {
             LibraryClient client, MethodDescriptor<ImportRequest, ImportReport> method, ImportRequest request) {
         String id = UUID.randomUUID().toString();
         String name = request.getValidateOnly() ? "preview" : "import " + id;
-        if (!request.getValidateOnly() && request.getFile().size() > QUICK_BYTES_MAX) {
-            output.remark(name + ": sending the file");
+        if (!request.getValidateOnly() && request.getFile().size() > QUICK_IMPORT_BYTES_MAX) {
+            output.printNote(name + ": sending the file");
         }
         Thread progress = Threads.named("progress").start(() -> printProgress(client, id, name));
         try {
             return client.callLong(method, request, id);
         } catch (ClusterError e) {
             if (!request.getValidateOnly()) {
-                output.remark("For the state and the codes of this import, run: dlsms import-status " + id);
+                output.printNote("For the state and the codes of this import, run: dlsms import-status " + id);
             }
             throw e;
         } finally {
@@ -183,7 +183,7 @@ final class TableFiles {
             while (true) {
                 Thread.sleep(PROGRESS_INTERVAL);
                 ImportStatusCommand.find(client, id)
-                        .ifPresent(found -> output.remark(name + ": " + ImportStatusCommand.text(found)));
+                        .ifPresent(found -> output.printNote(name + ": " + ImportStatusCommand.text(found)));
             }
         } catch (InterruptedException | ClusterError ended) {
             Thread.currentThread().interrupt(); // the import itself reports any error
@@ -194,12 +194,12 @@ final class TableFiles {
      * Returns the report for the whole import. If the import was retried on another node after a failure, that node's
      * report covers only the remaining rows, so the counts are taken from the dry run.
      *
-     * @param trial the report of the dry run before the import
+     * @param dryRun the report of the dry run before the import
      */
-    private static ImportReport whole(ImportReport trial, ImportReport done) {
-        boolean isRest = done.getAdded() + done.getChanged() < trial.getAdded() + trial.getChanged();
-        return done.getDone() && isRest
-                ? trial.toBuilder()
+    private static ImportReport combinedReport(ImportReport dryRun, ImportReport done) {
+        boolean isPartial = done.getAdded() + done.getChanged() < dryRun.getAdded() + dryRun.getChanged();
+        return done.getDone() && isPartial
+                ? dryRun.toBuilder()
                         .setDone(true)
                         .addAllNewAccounts(done.getNewAccountsList())
                         .build()
@@ -232,7 +232,8 @@ final class TableFiles {
                 && path.toFile().length() == 0;
         if (rows > 0 && !isLeftOver) {
             try {
-                Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Files.createFile(
+                        path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             } catch (IOException e) {
                 throw new FatalCondition(ExitCode.USAGE, "can't make " + path + " for " + content + ": " + e);
             }
@@ -245,7 +246,7 @@ final class TableFiles {
         accounts.forEach(each -> rows.add(List.of(each.getStudentId(), each.getName(), each.getCode())));
         if (!accounts.isEmpty()) {
             try {
-                Files.write(path, SheetWriter.file(rows, isExcel(path)), StandardOpenOption.TRUNCATE_EXISTING);
+                Files.write(path, SheetWriter.write(rows, isExcel(path)), StandardOpenOption.TRUNCATE_EXISTING);
             } catch (IOException e) {
                 throw new FatalCondition(
                         ExitCode.UNEXPECTED, "the accounts are made, but " + path + " could not be written: " + e);
@@ -260,7 +261,7 @@ final class TableFiles {
             throw new FatalCondition(
                     ExitCode.UNEXPECTED, "the valid rows are imported, but " + path + " could not be written: " + e);
         }
-        output.remark("Correct the skipped rows in " + path + ", and import that file with the same mapping.");
+        output.printNote("Correct the skipped rows in " + path + ", and import that file with the same mapping.");
     }
 
     private int print(ImportReport report, ImportOptions options) {
@@ -270,10 +271,10 @@ final class TableFiles {
         if (options.skipped.isEmpty()
                 && report.getProblemCount() > 0
                 && report.getProblemsList().stream().allMatch(each -> each.getRow() > 0)) {
-            output.remark("To import only the valid rows, use --skip-invalid FILE.");
+            output.printNote("To import only the valid rows, use --skip-invalid FILE.");
         }
         if (report.getProblemCount() > 0 && report.getColumnsCount() > 0) {
-            output.remark(report.getColumnsList().stream()
+            output.printNote(report.getColumnsList().stream()
                     .map(each -> each.getTitle() + "=" + each.getName())
                     .collect(Collectors.joining(
                             ", ", "Columns: ", ". To map the file, use --column, --set and --word.")));
@@ -283,8 +284,8 @@ final class TableFiles {
 
     private static String text(ImportReport report) {
         String table = report.getProblemCount() > 0
-                ? TextTable.of(PROBLEMS, first(report.getProblemsList()), TableFiles::row)
-                : TextTable.of(ROWS, first(report.getRowsList()), TableFiles::row);
+                ? TextTable.of(PROBLEMS_HEADER, truncate(report.getProblemsList()), TableFiles::row)
+                : TextTable.of(ROWS_HEADER, truncate(report.getRowsList()), TableFiles::row);
         String ignored = report.getIgnoredColumnsCount() == 0
                 ? ""
                 : "columns left out: " + String.join(", ", report.getIgnoredColumnsList()) + "\n";
@@ -298,13 +299,13 @@ final class TableFiles {
                         report.getMissing(),
                         report.getProblemCount(),
                         outcome(report));
-        return table + "\n" + review(report) + skipped(report) + sideEffects(report) + counts.strip();
+        return table + "\n" + conflicts(report) + skipped(report) + sideEffects(report) + counts.strip();
     }
 
     private static String skipped(ImportReport report) {
         return report.getSkippedCount() == 0
                 ? ""
-                : TextTable.of(PROBLEMS, first(report.getSkippedRowsList()), TableFiles::row) + "\n"
+                : TextTable.of(PROBLEMS_HEADER, truncate(report.getSkippedRowsList()), TableFiles::row) + "\n"
                         + report.getSkippedCount() + (report.getSkippedCount() == 1 ? " row" : " rows")
                         + " skipped, so nothing counts as missing\n";
     }
@@ -316,17 +317,21 @@ final class TableFiles {
                         + " missing ones are outside the file's period: only --remove-all-missing deletes them\n";
         return report.getDrawEntryCount() + report.getWaitlistEntryCount() + report.getOfferCount() == 0
                 ? outside
-                : outside + "affected: %d draw entries, %d waitlist entries, %d offers\n"
-                        .formatted(report.getDrawEntryCount(), report.getWaitlistEntryCount(), report.getOfferCount());
+                : outside
+                        + "affected: %d draw entries, %d waitlist entries, %d offers\n"
+                                .formatted(
+                                        report.getDrawEntryCount(),
+                                        report.getWaitlistEntryCount(),
+                                        report.getOfferCount());
     }
 
     /** Lists every reported conflict, because staff must decide on each. */
-    private static String review(ImportReport report) {
-        String nameless = report.getNameless() == 0
+    private static String conflicts(ImportReport report) {
+        String anonymousNote = report.getNameless() == 0
                 ? ""
                 : report.getNameless() + " rows match no account and count without a name\n";
         if (report.getConflictCount() == 0) {
-            return nameless;
+            return anonymousNote;
         }
         String table = TextTable.of(
                 List.of("ROW", "", "WHO OR WHAT", "CONFLICT"),
@@ -337,7 +342,7 @@ final class TableFiles {
                         each.getTitle(),
                         each.getText()));
         return table + "\n" + report.getConflictCount() + " conflicts, " + report.getLeftOut() + " of them left out\n"
-                + nameless;
+                + anonymousNote;
     }
 
     private static String outcome(ImportReport report) {
@@ -347,7 +352,7 @@ final class TableFiles {
         return report.getProblemCount() > 0 ? "nothing can be done" : "nothing is done yet, --yes carries it out";
     }
 
-    private static <T> List<T> first(List<T> all) {
+    private static <T> List<T> truncate(List<T> all) {
         return all.subList(0, Math.min(LINES_MAX, all.size()));
     }
 
@@ -379,7 +384,7 @@ final class TableFiles {
         var rows = new ArrayList<List<String>>();
         rows.add(header);
         found.forEach(each -> rows.add(row.apply(each)));
-        write(output, file, SheetWriter.file(rows, !isCsv(file)));
+        write(output, file, SheetWriter.write(rows, !isCsv(file)));
     }
 
     private static ExportRequest.Format format(Path file) {
@@ -400,7 +405,7 @@ final class TableFiles {
         } catch (IOException e) {
             throw new FatalCondition(ExitCode.USAGE, "can't write " + file + ": " + e);
         }
-        output.line(file + " is written");
+        output.printLine(file + " is written");
         output.end();
     }
 }

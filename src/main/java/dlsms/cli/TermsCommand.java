@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.GetTermsRequest;
 import dlsms.wire.v1.SetTermsRequest;
 import dlsms.wire.v1.TermsOfUse;

@@ -7,7 +7,7 @@ import java.util.function.Function;
 /** Aligns rows in columns. If a row has fewer cells than the table has columns, its last cell may overflow. */
 final class TextTable {
 
-    private static final String GAP = "  ";
+    private static final String COLUMN_SEPARATOR = "  ";
 
     private TextTable() {}
 
@@ -23,8 +23,8 @@ final class TextTable {
         int[] widths = new int[columns];
         for (List<String> row : rows) {
             for (int i = 0; i < row.size(); i++) {
-                boolean runsOn = i == row.size() - 1 && row.size() < columns;
-                widths[i] = Math.max(widths[i], runsOn ? 0 : row.get(i).length());
+                boolean mayOverflow = i == row.size() - 1 && row.size() < columns;
+                widths[i] = Math.max(widths[i], mayOverflow ? 0 : row.get(i).length());
             }
         }
         var text = new StringBuilder();
@@ -33,7 +33,7 @@ final class TextTable {
             for (int i = 0; i < row.size(); i++) {
                 line.append(row.get(i))
                         .repeat(" ", Math.max(0, widths[i] - row.get(i).length()))
-                        .append(GAP);
+                        .append(COLUMN_SEPARATOR);
             }
             text.append(line.toString().stripTrailing()).append(System.lineSeparator());
         }

@@ -1,7 +1,7 @@
 package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.value.Times;
 import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -12,14 +12,14 @@ final class TimeText implements ITypeConverter<Timestamp> {
     @Override
     public Timestamp convert(String text) {
         Instant moment =
-                Times.parse(text).orElseThrow(() -> new TypeConversionException(Times.problem("'" + text + "'")));
+                Times.parse(text).orElseThrow(() -> new TypeConversionException(Times.errorMessage("'" + text + "'")));
         return Timestamp.newBuilder()
                 .setSeconds(moment.getEpochSecond())
                 .setNanos(moment.getNano())
                 .build();
     }
 
-    static String of(Timestamp time) {
+    static String format(Timestamp time) {
         return Times.format(Instant.ofEpochSecond(time.getSeconds(), time.getNanos()));
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.cli;
 
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class ToolTrainingCommand implements Callable<Integer> {
     }
 
     private static void execute(String... words) {
-        var silence = new PrintWriter(Writer.nullWriter());
-        Main.commandLineFor(words).setOut(silence).setErr(silence).execute(words);
+        var nullWriter = new PrintWriter(Writer.nullWriter());
+        Main.commandLineFor(words).setOut(nullWriter).setErr(nullWriter).execute(words);
     }
 }

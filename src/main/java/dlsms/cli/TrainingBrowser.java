@@ -16,10 +16,10 @@ import java.util.UUID;
  */
 final class TrainingBrowser {
 
-    private static final int ANSWER_MILLIS_MAX = 30_000;
-    private static final String SUCCESS = "HTTP/1.1 2";
+    private static final int READ_TIMEOUT_MILLIS = 30_000;
+    private static final String SUCCESS_PREFIX = "HTTP/1.1 2";
 
-    private static final String BRANCH = "/v1/branches/Main%20Library";
+    private static final String BRANCH_PATH = "/v1/branches/Main%20Library";
 
     /** The requests of apps and older pages, which don't use the overview. */
     private static final List<String> SEPARATE_READS = List.of(
@@ -30,10 +30,10 @@ final class TrainingBrowser {
             "/v1/users/me/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN",
             "/v1/users/me/waitlist",
             "/v1/users/me/notices",
-            BRANCH + "/seats",
-            BRANCH + "/areas",
-            BRANCH + "/bookingRules",
-            BRANCH + "/openDays?day_count=15",
+            BRANCH_PATH + "/seats",
+            BRANCH_PATH + "/areas",
+            BRANCH_PATH + "/bookingRules",
+            BRANCH_PATH + "/openDays?day_count=15",
             "/seats"); // requested by the original system's pages
 
     private final int port;
@@ -66,12 +66,12 @@ final class TrainingBrowser {
     void visit(Instant start, Instant end) throws IOException {
         String overview = "/v1/users/me/overview?branch=Main%20Library&prefer_reserved=true";
         try (Socket first = request("GET", overview, "X-Dlsms-Consistency: stale\r\n", "");
-                Socket live = request("GET", BRANCH + "/live?after_index=0", "", "")) {
+                Socket live = request("GET", BRANCH_PATH + "/live?after_index=0", "", "")) {
             first.getInputStream().readAllBytes();
             String body = """
                     {"preferences":[{"branch":"Main Library"}],"start_time":"%s","end_time":"%s"}""";
-            JsonObject answer = post("/v1/reservations:any", body.formatted(start, end));
-            cancel(answer.getAsJsonArray("reservations").get(0).getAsJsonObject());
+            JsonObject response = post("/v1/reservations:any", body.formatted(start, end));
+            cancel(response.getAsJsonArray("reservations").get(0).getAsJsonObject());
             live.getInputStream().skipNBytes(live.getInputStream().available());
         }
     }
@@ -97,8 +97,8 @@ final class TrainingBrowser {
     }
 
     private JsonObject post(String path, String body) throws IOException {
-        String answer = send("POST", path, body);
-        return JsonParser.parseString(answer.substring(answer.indexOf("\r\n\r\n")))
+        String response = send("POST", path, body);
+        return JsonParser.parseString(response.substring(response.indexOf("\r\n\r\n")))
                 .getAsJsonObject();
     }
 
@@ -110,7 +110,7 @@ final class TrainingBrowser {
     private String send(String verb, String path, String body) throws IOException {
         String headers = body.isEmpty() ? "" : "Idempotency-Key: " + UUID.randomUUID() + "\r\n";
         try (Socket socket = request(verb, path, headers, body)) {
-            return rest(socket);
+            return readRemaining(socket);
         }
     }
 
@@ -125,11 +125,12 @@ final class TrainingBrowser {
                 + "\r\n\r\n" + body;
         var socket = new Socket(InetAddress.getLoopbackAddress(), port);
         try {
-            socket.setSoTimeout(ANSWER_MILLIS_MAX);
+            socket.setSoTimeout(READ_TIMEOUT_MILLIS);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            var status = new String(socket.getInputStream().readNBytes(SUCCESS.length()), StandardCharsets.US_ASCII);
-            if (!status.equals(SUCCESS)) {
-                throw new IOException(verb + " " + path + " was answered with " + status + rest(socket));
+            var status =
+                    new String(socket.getInputStream().readNBytes(SUCCESS_PREFIX.length()), StandardCharsets.US_ASCII);
+            if (!status.equals(SUCCESS_PREFIX)) {
+                throw new IOException(verb + " " + path + " was answered with " + status + readRemaining(socket));
             }
             return socket;
         } catch (IOException e) {
@@ -138,7 +139,7 @@ final class TrainingBrowser {
         }
     }
 
-    private static String rest(Socket socket) throws IOException {
+    private static String readRemaining(Socket socket) throws IOException {
         return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

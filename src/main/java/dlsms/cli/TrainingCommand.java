@@ -4,11 +4,11 @@ import dlsms.client.ClientSettings;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
-import dlsms.server.NodeOption;
 import dlsms.server.NodeProcess;
 import dlsms.server.Server;
-import dlsms.server.ServerConfig;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.ExitCode;
 import dlsms.threads.Threads;
 import dlsms.wire.v1.CreateMemberRequest;
 import dlsms.wire.v1.DeleteMemberRequest;
@@ -43,17 +43,17 @@ import picocli.CommandLine.Parameters;
  * The JVM training run. It runs once per build and records, in an AOT cache, which classes a node needs and how their
  * methods are used. Nodes start faster with this cache.
  *
- * <p>The run puts three nodes under load with a {@link TrainingRush}, adds a fourth node, and restarts one node. {@code
+ * <p>The run puts three nodes under load with a {@link TrainingLoad}, adds a fourth node, and restarts one node. {@code
  * bin/dlsms} is trained in a separate process.
  */
 @Command(hidden = true, description = "Runs a few nodes for a while, as a training run for the build.")
 final class TrainingCommand implements Callable<Integer> {
 
-    private static final int FOUNDERS = 3;
-    private static final int LATECOMER = FOUNDERS;
+    private static final int INITIAL_NODES = 3;
+    private static final int JOINING_NODE = INITIAL_NODES;
     private static final String LOG_ENTRIES_MAX = "400"; // so that the fourth node needs a snapshot
     private static final int ROUNDS_MIN = 20; // per caller
-    private static final Duration RUSH = Duration.ofSeconds(8);
+    private static final Duration LOAD_DURATION = Duration.ofSeconds(8);
     private static final Duration CLIENT_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(10);
     /** The time limit of the training run. Package installation waits for the run, so it must not hang. */
@@ -74,15 +74,15 @@ final class TrainingCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Main.disableDnsCache();
-        NodeProcess.expectSignals();
-        CompletableFuture.delayedExecutor(RUN_MINUTES_MAX, TimeUnit.MINUTES).execute(TrainingCommand::endAtLimit);
-        Main.nodeAlone().parseArgs("--id", id(0), "--data", data(0).toString());
+        NodeProcess.installHandlers();
+        CompletableFuture.delayedExecutor(RUN_MINUTES_MAX, TimeUnit.MINUTES).execute(TrainingCommand::haltOnTimeout);
+        Main.nodeCommandLine().parseArgs("--id", id(0), "--data", data(0).toString());
         peerPorts = freePorts();
         run();
         return ExitCode.OK.number();
     }
 
-    private static void endAtLimit() {
+    private static void haltOnTimeout() {
         System.err.println("the trial run took more than " + RUN_MINUTES_MAX + " minutes");
         Runtime.getRuntime().halt(ExitCode.UNEXPECTED.number());
     }
@@ -91,7 +91,7 @@ final class TrainingCommand implements Callable<Integer> {
         var ports = new ArrayList<Integer>();
         var taken = new ArrayList<ServerSocket>();
         try {
-            for (int node = 0; node <= LATECOMER; node++) {
+            for (int node = 0; node <= JOINING_NODE; node++) {
                 var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 taken.add(socket);
                 ports.add(socket.getLocalPort());
@@ -106,22 +106,22 @@ final class TrainingCommand implements Callable<Integer> {
 
     private void run() throws Exception {
         // Start the founding nodes in parallel, because each waits for the others.
-        List<Server> servers = all(IntStream.range(0, FOUNDERS)
+        List<Server> servers = awaitAll(IntStream.range(0, INITIAL_NODES)
                 .mapToObj(node -> threads.submit(() -> NodeProcess.start(config(node))))
                 .toList());
         try {
             List<String> addresses =
                     servers.stream().map(TrainingCommand::grpcAddress).toList();
-            String together = String.join(",", addresses);
+            String allAddresses = String.join(",", addresses);
             awaitToken();
             awaitSampleData(addresses.getFirst());
 
-            Future<Integer> tool = threads.submit(() -> toolArchive == null ? 0 : trainTool(together));
-            rush(servers);
-            join(together);
+            Future<Integer> tool = threads.submit(() -> toolArchive == null ? 0 : trainTool(allAddresses));
+            runLoad(servers);
+            addAndRemoveNode(allAddresses);
             tool.get();
             servers.removeLast().close();
-            servers.add(NodeProcess.start(config(FOUNDERS - 1))); // restart with data, the usual case
+            servers.add(NodeProcess.start(config(INITIAL_NODES - 1))); // restart with data, the usual case
         } finally {
             servers.reversed().forEach(Server::close);
         }
@@ -131,7 +131,7 @@ final class TrainingCommand implements Callable<Integer> {
      * Waits for all tasks and returns their results. Throws as soon as one task fails, because the remaining tasks
      * might wait for it forever.
      */
-    static <T> List<T> all(List<? extends Future<T>> running) throws Exception {
+    static <T> List<T> awaitAll(List<? extends Future<T>> running) throws Exception {
         while (running.stream().anyMatch(each -> each.state() == Future.State.RUNNING)) {
             for (Future<T> each : running) {
                 if (each.state() == Future.State.FAILED) {
@@ -150,7 +150,7 @@ final class TrainingCommand implements Callable<Integer> {
     private ServerConfig config(int node) {
         String peers = String.join(
                 ",",
-                IntStream.range(0, Math.max(FOUNDERS, node + 1))
+                IntStream.range(0, Math.max(INITIAL_NODES, node + 1))
                         .mapToObj(this::peer)
                         .toList());
         return ServerConfig.read(
@@ -205,20 +205,20 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     /** Adds an empty node, which receives a snapshot, is promoted to voter and is then removed. */
-    private void join(String addresses) {
-        var member = CreateMemberRequest.newBuilder().setId(id(LATECOMER)).setAddress(address(LATECOMER));
+    private void addAndRemoveNode(String addresses) {
+        var member = CreateMemberRequest.newBuilder().setId(id(JOINING_NODE)).setAddress(address(JOINING_NODE));
         try (LibraryClient client = client(addresses)) {
             client.call(OperatorServiceGrpc.getCreateMemberMethod(), member.build());
-            Server latecomer = NodeProcess.start(config(LATECOMER));
+            Server joiningNode = NodeProcess.start(config(JOINING_NODE));
             try {
                 promote(client);
                 client.call(
                         OperatorServiceGrpc.getDeleteMemberMethod(),
                         DeleteMemberRequest.newBuilder()
-                                .setMember(id(LATECOMER))
+                                .setMember(id(JOINING_NODE))
                                 .build());
             } finally {
-                latecomer.close();
+                joiningNode.close();
             }
         } catch (ClusterError e) {
             return; // joining may fail on a busy machine; the rest of the training is still useful
@@ -226,7 +226,8 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private static void promote(LibraryClient client) {
-        var request = PromoteMemberRequest.newBuilder().setMember(id(LATECOMER)).build();
+        var request =
+                PromoteMemberRequest.newBuilder().setMember(id(JOINING_NODE)).build();
         Instant until = Instant.now().plus(PROMOTION_TIMEOUT);
         while (true) {
             try {
@@ -268,21 +269,21 @@ final class TrainingCommand implements Callable<Integer> {
         }
     }
 
-    private void rush(List<Server> servers) throws Exception {
-        List<TrainingRush.Target> nodes = servers.stream()
+    private void runLoad(List<Server> servers) throws Exception {
+        List<TrainingLoad.Target> nodes = servers.stream()
                 .map(server -> target(server, client(grpcAddress(server))))
                 .toList();
         try {
-            all(new TrainingRush(ROUNDS_MIN, RUSH)
+            awaitAll(new TrainingLoad(ROUNDS_MIN, LOAD_DURATION)
                     .callers(nodes).stream().map(threads::submit).toList());
         } finally {
             nodes.forEach(node -> node.client().close());
         }
     }
 
-    static TrainingRush.Target target(Server server, LibraryClient client) {
+    static TrainingLoad.Target target(Server server, LibraryClient client) {
         String httpPort = server.readyLine().replaceFirst(".* http=[^ ]+:([0-9]+) .*", "$1");
-        return new TrainingRush.Target(NodeAddress.parse(grpcAddress(server)), client, Integer.parseInt(httpPort));
+        return new TrainingLoad.Target(NodeAddress.parse(grpcAddress(server)), client, Integer.parseInt(httpPort));
     }
 
     static String grpcAddress(Server server) {

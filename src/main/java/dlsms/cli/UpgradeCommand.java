@@ -4,8 +4,8 @@ import com.google.gson.JsonArray;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.library.GetStatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class UpgradeCommand {
      * The prefix of the text operation that holds or releases an upgrade; {@code seat.UpgradeHold} parses it. A text
      * operation is used for compatibility with first-release nodes.
      */
-    private static final String OPERATION = "upgrade ";
+    private static final String OPERATION_PREFIX = "upgrade ";
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -38,7 +38,7 @@ final class UpgradeCommand {
      */
     private record NodeAnswers(List<GetStatusResponse> statuses, List<List<String>> rows, JsonArray json) {
 
-        boolean shows(boolean held) {
+        boolean reportsHold(boolean held) {
             return statuses.stream().anyMatch(status -> status.getLevelKnown() > 0 && status.getUpgradeHeld() == held);
         }
     }
@@ -58,7 +58,7 @@ final class UpgradeCommand {
     @Command(name = "status", description = "Shows the cluster's level and the highest level that each node supports.")
     int status(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            print(output, askAll(client));
+            print(output, queryAll(client));
             return ExitCode.OK.number();
         }
     }
@@ -79,7 +79,7 @@ final class UpgradeCommand {
 
     private int setHold(ClusterOptions cluster, Output output, boolean held) {
         try (LibraryClient client = cluster.open()) {
-            NodeAnswers before = askAll(client);
+            NodeAnswers before = queryAll(client);
             if (before.statuses.stream().noneMatch(status -> status.getLevelKnown() > 0)) {
                 throw new FatalCondition(
                         ExitCode.CLUSTER_REFUSED, "no node that was asked is upgraded yet: none would remember it");
@@ -88,7 +88,7 @@ final class UpgradeCommand {
                 throw new FatalCondition(
                         ExitCode.CLUSTER_REFUSED, "too late: the cluster has the newest level of its nodes already");
             }
-            client.submit(OPERATION + (held ? "hold" : "release"));
+            client.submit(OPERATION_PREFIX + (held ? "hold" : "release"));
             print(output, awaitChange(client, cluster.timeout(), held));
             return ExitCode.OK.number();
         }
@@ -97,21 +97,21 @@ final class UpgradeCommand {
     /** Waits until a node reports the new hold state, because the nodes may not have applied the change yet. */
     private static NodeAnswers awaitChange(LibraryClient client, Duration timeout, boolean held) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        NodeAnswers answers = askAll(client);
-        while (!answers.shows(held)) {
+        NodeAnswers answers = queryAll(client);
+        while (!answers.reportsHold(held)) {
             if (System.nanoTime() - deadline >= 0) {
                 throw new FatalCondition(ExitCode.CLUSTER_UNREACHABLE, "it was recorded, but no node shows it yet");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            answers = askAll(client);
+            answers = queryAll(client);
         }
         return answers;
     }
 
-    private static NodeAnswers askAll(LibraryClient client) {
+    private static NodeAnswers queryAll(LibraryClient client) {
         var answers = new NodeAnswers(new ArrayList<>(), new ArrayList<>(), new JsonArray());
         answers.rows.add(List.of("NODE", "ADDRESS", "LEVEL", "KNOWS", "UPGRADE"));
-        Optional<ClusterError> silent = Optional.empty();
+        Optional<ClusterError> lastError = Optional.empty();
         for (NodeAddress node : client.nodes()) {
             try {
                 GetStatusResponse status = client.status(node, false);
@@ -119,13 +119,13 @@ final class UpgradeCommand {
                 answers.rows.add(row(node, status));
                 answers.json.add(StatusJson.level(node, status));
             } catch (ClusterError e) {
-                silent = Optional.of(e);
+                lastError = Optional.of(e);
                 answers.rows.add(List.of("-", node.toString(), e.unreachable() ? "unreachable" : "refused"));
-                answers.json.add(StatusJson.silent(StatusResult.Silent.of(node, e)));
+                answers.json.add(StatusJson.failed(StatusResult.Failed.of(node, e)));
             }
         }
-        if (answers.statuses.isEmpty() && silent.isPresent()) {
-            throw silent.get();
+        if (answers.statuses.isEmpty() && lastError.isPresent()) {
+            throw lastError.get();
         }
         return answers;
     }

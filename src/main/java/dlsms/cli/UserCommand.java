@@ -1,8 +1,8 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.ApiKey;
 import dlsms.wire.v1.CreateApiKeyRequest;
@@ -47,7 +47,7 @@ final class UserCommand {
             @Mixin Output output,
             @Mixin PageReader pages,
             @Parameters(paramLabel = "TEXT", description = "the text to find, in any letter case") String text) {
-        var request = ListUsersRequest.newBuilder().setQuery(text).setPageSize(pages.size());
+        var request = ListUsersRequest.newBuilder().setQuery(text).setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
             List<User> users = pages.read(
                     token -> client.call(
@@ -123,7 +123,7 @@ final class UserCommand {
         @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
         private String reason;
 
-        UpdateUserRequest of(String user) {
+        UpdateUserRequest toRequest(String user) {
             var request = UpdateUserRequest.newBuilder()
                     .setUser(user)
                     .setForgiveNoShows(forgive)
@@ -137,7 +137,7 @@ final class UserCommand {
             Optional.ofNullable(email).ifPresent(request::setEmail);
             Optional.ofNullable(language).ifPresent(request::setLanguage);
             Optional.ofNullable(messages).ifPresent(request::setMessages);
-            staffRole.given().ifPresent(request::setStaffOf);
+            staffRole.toBranches().ifPresent(request::setStaffOf);
             Optional.ofNullable(blocked)
                     .map(text -> parseChoice(text, Map.of("yes", true, "no", false)))
                     .ifPresent(request::setBlocked);
@@ -157,7 +157,8 @@ final class UserCommand {
                     String studentId) {
         try (LibraryClient client = cluster.open()) {
             User user = client.call(
-                    AccountServiceGrpc.getUpdateUserMethod(), changes.of(ReservationCommand.name(studentId)));
+                    AccountServiceGrpc.getUpdateUserMethod(),
+                    changes.toRequest(ReservationCommand.userReference(studentId)));
             return print(output, user);
         }
     }
@@ -198,11 +199,11 @@ final class UserCommand {
             @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
                     String reason,
             @Parameters(paramLabel = "STUDENT_ID", description = "the user to erase") String studentId) {
-        if (!yes && !Confirmation.given(output, "Erase " + studentId + " for good? Type yes: ")) {
+        if (!yes && !Confirmation.ask(output, "Erase " + studentId + " for good? Type yes: ")) {
             return ExitCode.OK.number();
         }
         var request = EraseUserRequest.newBuilder()
-                .setUser(ReservationCommand.name(studentId))
+                .setUser(ReservationCommand.userReference(studentId))
                 .setReason(reason);
         try (LibraryClient client = cluster.open()) {
             User erased = client.call(AccountServiceGrpc.getEraseUserMethod(), request.build());
@@ -215,7 +216,7 @@ final class UserCommand {
     @Command(name = "data", description = "Exports all data stored about a user to a new JSON file.")
     int data(
             @Mixin PersonalDataFile file,
-            @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.WHO) String user,
+            @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.USER_HELP) String user,
             @Parameters(
                             index = "1",
                             paramLabel = "FILE",
@@ -229,16 +230,16 @@ final class UserCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "STUDENT_ID", description = "the user who gets the code") String studentId) {
-        var request = CreateCodeRequest.newBuilder().setUser(ReservationCommand.name(studentId));
+        var request = CreateCodeRequest.newBuilder().setUser(ReservationCommand.userReference(studentId));
         try (LibraryClient client = cluster.open()) {
             OneTimeCode code = client.call(AccountServiceGrpc.getCreateCodeMethod(), request.build());
-            output.print(() -> code.getCode() + " until " + TimeText.of(code.getExpireTime()), () -> Json.of(code));
+            output.print(() -> code.getCode() + " until " + TimeText.format(code.getExpireTime()), () -> Json.of(code));
             return ExitCode.OK.number();
         }
     }
 
     /** The options that set the role of an API key. The default role is student. */
-    static final class Rights {
+    static final class KeyRoleOptions {
 
         @Option(names = "--staff", description = "give the key staff rights; by default it has a student's rights")
         private boolean staff;
@@ -260,7 +261,7 @@ final class UserCommand {
     int key(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Mixin Rights rights,
+            @Mixin KeyRoleOptions rights,
             @Mixin StaffRoleOptions staffRole,
             @Option(
                             names = "--days",
@@ -273,12 +274,12 @@ final class UserCommand {
                 .setName(name)
                 .setRole(rights.role())
                 .setDays(days);
-        staffRole.given().ifPresent(request::setStaffOf);
+        staffRole.toBranches().ifPresent(request::setStaffOf);
         try (LibraryClient client = cluster.open()) {
             ApiKey key = client.call(AccountServiceGrpc.getCreateApiKeyMethod(), request.build());
             output.print(
                     () -> key.getToken() + System.lineSeparator() + "for "
-                            + key.getUser().getStudentId() + " until " + TimeText.of(key.getExpireTime()),
+                            + key.getUser().getStudentId() + " until " + TimeText.format(key.getExpireTime()),
                     () -> Json.of(key));
             return ExitCode.OK.number();
         }
@@ -289,17 +290,17 @@ final class UserCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,
-            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
+            @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
         try (LibraryClient client = cluster.open()) {
             int issuer = client.call(
                             AccountServiceGrpc.getGetUserMethod(),
                             GetUserRequest.newBuilder()
-                                    .setUser(ReservationCommand.name(user))
+                                    .setUser(ReservationCommand.userReference(user))
                                     .build())
                     .getId();
             var request = ListUsersRequest.newBuilder()
                     .setKeyIssuer(Integer.toString(issuer))
-                    .setPageSize(pages.size());
+                    .setPageSize(pages.pageSize());
             List<User> programs = pages.read(
                     token -> client.call(
                             AccountServiceGrpc.getListUsersMethod(),
@@ -313,8 +314,8 @@ final class UserCommand {
                                     program.getStudentId(),
                                     role(program),
                                     key.getKind(),
-                                    TimeText.of(key.getCreateTime()),
-                                    TimeText.of(key.getExpireTime()))))
+                                    TimeText.format(key.getCreateTime()),
+                                    TimeText.format(key.getExpireTime()))))
                     .toList();
             output.print(
                     () -> TextTable.of(List.of("PROGRAM", "ROLE", "KIND", "CREATED", "UNTIL"), rows, row -> row),
@@ -329,8 +330,8 @@ final class UserCommand {
     int removeSecondFactor(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
-        var request = RemoveSecondFactorRequest.newBuilder().setUser(ReservationCommand.name(user));
+            @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
+        var request = RemoveSecondFactorRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
             return print(output, client.call(AccountServiceGrpc.getRemoveSecondFactorMethod(), request.build()));
         }
@@ -340,8 +341,8 @@ final class UserCommand {
     int notices(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
-        var request = ListNoticesRequest.newBuilder().setUser(ReservationCommand.name(user));
+            @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
+        var request = ListNoticesRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
             List<Notice> notices = client.call(NoticeServiceGrpc.getListNoticesMethod(), request.build())
                     .getNoticesList();
@@ -355,7 +356,7 @@ final class UserCommand {
 
     private static List<String> row(Notice notice) {
         return List.of(
-                TimeText.of(notice.getCreateTime()),
+                TimeText.format(notice.getCreateTime()),
                 notice.getKind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 notice.getReservationId() == 0 ? "-" : Integer.toString(notice.getReservationId()),
                 notice.getSeatId() == 0 ? "-" : Integer.toString(notice.getSeatId()),
@@ -366,8 +367,8 @@ final class UserCommand {
     int signOut(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
-        var request = SignOutEverywhereRequest.newBuilder().setUser(ReservationCommand.name(user));
+            @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
+        var request = SignOutEverywhereRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
             User now = client.call(AccountServiceGrpc.getSignOutEverywhereMethod(), request.build());
             return print(output, now);
@@ -386,7 +387,7 @@ final class UserCommand {
                 user.getName(),
                 role(user),
                 user.getGroup().isEmpty() ? "-" : user.getGroup(),
-                TimeText.of(user.getCreateTime()),
+                TimeText.format(user.getCreateTime()),
                 mayReserve(user));
     }
 
@@ -394,12 +395,12 @@ final class UserCommand {
         if (user.getBlocked()) {
             return "no, blocked";
         }
-        return (user.hasPausedUntilTime() ? "from " + TimeText.of(user.getPausedUntilTime()) : "yes")
+        return (user.hasPausedUntilTime() ? "from " + TimeText.format(user.getPausedUntilTime()) : "yes")
                 + user.getLocalSuspensionsList().stream()
                         .map(local -> ", in %s from %s"
                                 .formatted(
                                         local.getArea().isEmpty() ? local.getBranch() : local.getArea(),
-                                        TimeText.of(local.getEndTime())))
+                                        TimeText.format(local.getEndTime())))
                         .collect(Collectors.joining());
     }
 
@@ -411,12 +412,14 @@ final class UserCommand {
     }
 
     private static String role(User user) {
-        String job = user.getStaffRole().name().toLowerCase(Locale.ROOT);
+        String staffRoleName = user.getStaffRole().name().toLowerCase(Locale.ROOT);
         if (user.getStaffBranchesCount() == 0) {
-            return user.getStaffOfAllBranches() ? job : user.getRole().name().toLowerCase(Locale.ROOT);
+            return user.getStaffOfAllBranches()
+                    ? staffRoleName
+                    : user.getRole().name().toLowerCase(Locale.ROOT);
         }
         // Older nodes send no staff role, and scripts know managers as "staff of".
         boolean isNamed = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
-        return (isNamed ? job : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
+        return (isNamed ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
     }
 }

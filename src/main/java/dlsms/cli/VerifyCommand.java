@@ -1,7 +1,7 @@
 package dlsms.cli;
 
-import dlsms.server.DataTools;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.tools.DataTools;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,10 +22,10 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DataTools.Verified verified = DataTools.verify(data);
-        verified.lines().forEach(output::line);
-        output.line(verified.sound() ? "nothing is damaged in " + data : "DAMAGED: " + data);
+        DataTools.VerificationResult verified = DataTools.verify(data);
+        verified.lines().forEach(output::printLine);
+        output.printLine(verified.isValid() ? "nothing is damaged in " + data : "DAMAGED: " + data);
         output.end();
-        return (verified.sound() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
+        return (verified.isValid() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
     }
 }

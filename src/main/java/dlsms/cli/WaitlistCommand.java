@@ -2,8 +2,8 @@ package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.CreateWaitlistEntryRequest;
 import dlsms.wire.v1.DeleteWaitlistEntryRequest;
 import dlsms.wire.v1.ListWaitlistEntriesRequest;
@@ -26,8 +26,8 @@ final class WaitlistCommand {
     int list(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
-        var request = ListWaitlistEntriesRequest.newBuilder().setUser(ReservationCommand.name(user));
+            @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
+        var request = ListWaitlistEntriesRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
             List<WaitlistEntry> entries = client.call(
                             WaitlistServiceGrpc.getListWaitlistEntriesMethod(), request.build())
@@ -64,7 +64,7 @@ final class WaitlistCommand {
                         + " free for all of it")
         private Timestamp to;
 
-        private CreateWaitlistEntryRequest of(String user) {
+        private CreateWaitlistEntryRequest toRequest(String user) {
             if (seat != 0 && !branch.isEmpty()) {
                 throw new FatalCondition(ExitCode.USAGE, "give --seat or --branch, not both");
             }
@@ -72,7 +72,7 @@ final class WaitlistCommand {
                 throw new FatalCondition(ExitCode.USAGE, "--area needs --branch");
             }
             var request = CreateWaitlistEntryRequest.newBuilder()
-                    .setUser(ReservationCommand.name(user))
+                    .setUser(ReservationCommand.userReference(user))
                     .setSeatId(seat)
                     .setBranch(branch)
                     .setArea(area);
@@ -90,10 +90,11 @@ final class WaitlistCommand {
     int join(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user,
+            @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user,
             @Mixin SeatOptions options) {
         try (LibraryClient client = cluster.open()) {
-            return print(output, client.call(WaitlistServiceGrpc.getCreateWaitlistEntryMethod(), options.of(user)));
+            return print(
+                    output, client.call(WaitlistServiceGrpc.getCreateWaitlistEntryMethod(), options.toRequest(user)));
         }
     }
 
@@ -132,6 +133,6 @@ final class WaitlistCommand {
     }
 
     private static String time(boolean present, Timestamp time) {
-        return present ? TimeText.of(time) : "-";
+        return present ? TimeText.format(time) : "-";
     }
 }

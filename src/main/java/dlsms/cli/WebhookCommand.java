@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
 import dlsms.client.LibraryClient;
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.CreateWebhookRequest;
 import dlsms.wire.v1.DeleteWebhookRequest;
 import dlsms.wire.v1.ListWebhooksRequest;
@@ -32,7 +32,7 @@ import picocli.CommandLine.TypeConversionException;
 final class WebhookCommand {
 
     private static final List<String> HEADER = List.of("NAME", "ADDRESS", "SINCE", "STATE");
-    private static final String NAME = "the webhook's name";
+    private static final String NAME_HELP = "the webhook's name";
 
     @Command(name = "list", description = "Lists all webhooks.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
@@ -50,7 +50,7 @@ final class WebhookCommand {
         return List.of(
                 webhook.getName(),
                 webhook.getUrl(),
-                TimeText.of(webhook.getCreateTime()),
+                TimeText.format(webhook.getCreateTime()),
                 webhook.getProblem().isEmpty() ? "on" : "off: " + webhook.getProblem());
     }
 
@@ -63,7 +63,7 @@ final class WebhookCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "NAME", description = "up to 50 letters, digits and hyphens") String name,
             @Parameters(paramLabel = "URL", description = "the URL that receives the messages") String url,
-            @Mixin Choices choices) {
+            @Mixin AddOptions choices) {
         var request = choices.request().setName(name).setUrl(url).build();
         try (LibraryClient client = cluster.open()) {
             Webhook added = client.call(MessageQueueServiceGrpc.getCreateWebhookMethod(), request);
@@ -73,7 +73,7 @@ final class WebhookCommand {
     }
 
     /** The options of {@code webhook add}. */
-    static final class Choices {
+    static final class AddOptions {
 
         @Option(
                 names = "--also",
@@ -93,7 +93,7 @@ final class WebhookCommand {
         @Option(
                 names = "--receiver-token-file",
                 paramLabel = "FILE",
-                converter = FileText.class,
+                converter = FileContentConverter.class,
                 description = "file with a bearer token that the receiver requires. An empty file removes the token")
         private Optional<String> token = Optional.empty();
 
@@ -106,7 +106,7 @@ final class WebhookCommand {
     }
 
     /** Reads an option's value from a file, because other users can read the command line. */
-    static final class FileText implements ITypeConverter<String> {
+    static final class FileContentConverter implements ITypeConverter<String> {
 
         @Override
         public String convert(String file) {
@@ -122,7 +122,7 @@ final class WebhookCommand {
     int remove(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "NAME", description = NAME) String name) {
+            @Parameters(paramLabel = "NAME", description = NAME_HELP) String name) {
         var request = DeleteWebhookRequest.newBuilder().setWebhook(name).build();
         try (LibraryClient client = cluster.open()) {
             var done = client.call(MessageQueueServiceGrpc.getDeleteWebhookMethod(), request);
@@ -138,7 +138,7 @@ final class WebhookCommand {
     int test(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "NAME", description = NAME) String name) {
+            @Parameters(paramLabel = "NAME", description = NAME_HELP) String name) {
         var request = TestWebhookRequest.newBuilder().setWebhook(name).build();
         try (LibraryClient client = cluster.open()) {
             TestWebhookResponse result = client.call(MessageQueueServiceGrpc.getTestWebhookMethod(), request);
@@ -152,7 +152,7 @@ final class WebhookCommand {
     int replay(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "NAME", description = NAME) String name,
+            @Parameters(paramLabel = "NAME", description = NAME_HELP) String name,
             @Option(
                             names = "--from",
                             required = true,
@@ -167,7 +167,7 @@ final class WebhookCommand {
             output.print(
                     () -> replayed.getMessages() + " messages are sent again"
                             + (replayed.hasNextTime()
-                                    ? ", the rest with --from " + TimeText.of(replayed.getNextTime())
+                                    ? ", the rest with --from " + TimeText.format(replayed.getNextTime())
                                     : ""),
                     () -> Json.of(replayed));
             return ExitCode.OK.number();

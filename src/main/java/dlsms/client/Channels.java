@@ -43,13 +43,13 @@ final class Channels implements AutoCloseable {
     private static final Metadata.Key<String> REQUEST_ID =
             Metadata.Key.of("x-request-id", Metadata.ASCII_STRING_MARSHALLER);
 
-    private static final long CLOSE_MILLIS_MAX = 1_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
     /**
      * The I/O thread for all connections, shut down together with them. gRPC's shared threads aren't used, because they
      * linger for a second and delay JVM exit by 0.3 s, as long as a whole command takes.
      */
-    private final EventLoopGroup thread =
+    private final EventLoopGroup eventLoopGroup =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("client", true), NioIoHandler.newFactory());
 
     private final ChannelCredentials credentials;
@@ -57,11 +57,11 @@ final class Channels implements AutoCloseable {
 
     /** @throws IllegalArgumentException if the CA certificate file is invalid */
     Channels(List<NodeAddress> nodes, Optional<Path> authority) {
-        credentials = authority.map(Channels::tls).orElseGet(InsecureChannelCredentials::create);
+        credentials = authority.map(Channels::tlsCredentials).orElseGet(InsecureChannelCredentials::create);
         channels = nodes.stream().distinct().collect(Collectors.toMap(Function.identity(), this::open));
     }
 
-    private static ChannelCredentials tls(Path authority) {
+    private static ChannelCredentials tlsCredentials(Path authority) {
         try {
             return TlsChannelCredentials.newBuilder()
                     .trustManager(authority.toFile())
@@ -73,7 +73,7 @@ final class Channels implements AutoCloseable {
 
     private ManagedChannel open(NodeAddress node) {
         return NettyChannelBuilder.forAddress(node.host(), node.port(), credentials)
-                .eventLoopGroup(thread)
+                .eventLoopGroup(eventLoopGroup)
                 .channelType(NioSocketChannel.class)
                 .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 // Ignores the system's HTTP proxy settings.
@@ -88,7 +88,7 @@ final class Channels implements AutoCloseable {
      */
     <Q, A> A call(NodeAddress node, MethodDescriptor<Q, A> method, Q request, Caller caller) {
         var sent = new AtomicBoolean();
-        CallOptions options = options(caller).withStreamTracerFactory(new Sent(sent));
+        CallOptions options = options(caller).withStreamTracerFactory(new SentTracer(sent));
         try {
             return ClientCalls.blockingUnaryCall(channel(node, caller), method, options, request);
         } catch (StatusRuntimeException e) {
@@ -97,11 +97,11 @@ final class Channels implements AutoCloseable {
     }
 
     /** Records whether any part of a call was sent. An unsent call was certainly not executed. */
-    private static final class Sent extends ClientStreamTracer.Factory {
+    private static final class SentTracer extends ClientStreamTracer.Factory {
 
         private final AtomicBoolean sent;
 
-        Sent(AtomicBoolean sent) {
+        SentTracer(AtomicBoolean sent) {
             this.sent = sent;
         }
 
@@ -149,12 +149,13 @@ final class Channels implements AutoCloseable {
         channels.values().forEach(ManagedChannel::shutdownNow);
         try {
             for (ManagedChannel channel : channels.values()) {
-                channel.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+                channel.awaitTermination(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
             }
-            thread.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .await(CLOSE_MILLIS_MAX);
+            eventLoopGroup
+                    .shutdownGracefully(0, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .await(CLOSE_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
-            thread.shutdownGracefully();
+            eventLoopGroup.shutdownGracefully();
             Thread.currentThread().interrupt();
         }
     }

@@ -20,10 +20,10 @@ public final class ClusterError extends RuntimeException {
     /** The status description that Java gRPC servers send when a service throws an exception. */
     private static final String SERVICE_FAILED = "Application error processing RPC";
     /** The detail key that identifies lost-majority errors. */
-    private static final String NEEDED = "needed";
+    private static final String VOTERS_NEEDED_KEY = "needed";
 
-    private static final String NOT_DONE = "NO_MAJORITY";
-    private static final String UNKNOWN = "OUTCOME_UNKNOWN";
+    private static final String NO_MAJORITY = "NO_MAJORITY";
+    private static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
 
     private final String code;
     private final String reason;
@@ -55,7 +55,7 @@ public final class ClusterError extends RuntimeException {
             return new Details(
                     info.getReason(),
                     retryNanos,
-                    info.containsMetadata(NEEDED),
+                    info.containsMetadata(VOTERS_NEEDED_KEY),
                     sent,
                     new TreeMap<>(info.getMetadataMap()));
         }
@@ -81,8 +81,9 @@ public final class ClusterError extends RuntimeException {
     /**
      * Returns a copy of this error that reports an unknown outcome, because an earlier attempt may have been executed.
      */
-    ClusterError afterUnknown() {
-        var details = new Details(reason.equals(NOT_DONE) ? UNKNOWN : reason, retryNanos, lacksMajority, true, named);
+    ClusterError withUnknownOutcome() {
+        var details = new Details(
+                reason.equals(NO_MAJORITY) ? OUTCOME_UNKNOWN : reason, retryNanos, lacksMajority, true, named);
         String text = getMessage().replaceFirst("^Not done:", "It may have been done or not:");
         return new ClusterError(code, details, text, this);
     }
@@ -126,7 +127,7 @@ public final class ClusterError extends RuntimeException {
 
     /** Returns whether no node could be reached. */
     public boolean unreachable() {
-        return reason.isEmpty() && retryAfter().isEmpty() && mayPass();
+        return reason.isEmpty() && retryAfter().isEmpty() && isTransient();
     }
 
     /**
@@ -134,31 +135,31 @@ public final class ClusterError extends RuntimeException {
      * was not executed.
      */
     public Optional<Duration> retryAfter() {
-        boolean said = code.equals("RESOURCE_EXHAUSTED") && retryNanos >= 0;
-        return said ? Optional.of(Duration.ofNanos(retryNanos)) : Optional.empty();
+        boolean hasRetryDelay = code.equals("RESOURCE_EXHAUSTED") && retryNanos >= 0;
+        return hasRetryDelay ? Optional.of(Duration.ofNanos(retryNanos)) : Optional.empty();
     }
 
     /** Returns whether the error is transient, so that another node or a later attempt may succeed. */
-    boolean mayPass() {
+    boolean isTransient() {
         return code.equals("UNAVAILABLE")
                 || timedOut()
-                || cutOff()
+                || isConnectionLost()
                 || retryAfter().isPresent();
     }
 
     /** Returns whether this node did not execute the request, so that it can be sent to another node. */
-    boolean goesToAnotherNode() {
-        return reason.equals("NOT_LEADER") || reason.equals(NOT_DONE) || unreachable() && !timedOut();
+    boolean canTryAnotherNode() {
+        return reason.equals("NOT_LEADER") || reason.equals(NO_MAJORITY) || unreachable() && !timedOut();
     }
 
     /** Returns whether the request may have been executed despite the error. */
-    boolean maybeDone() {
-        return reason.equals(UNKNOWN) || sent && (timedOut() || unreachable());
+    boolean mayBeApplied() {
+        return reason.equals(OUTCOME_UNKNOWN) || sent && (timedOut() || unreachable());
     }
 
     // Returns whether the connection broke during the call, for example because the node was killed. gRPC reports this
     // as UNKNOWN, but also uses that code for a service exception, which a retry would not fix.
-    private boolean cutOff() {
+    private boolean isConnectionLost() {
         return code.equals("UNKNOWN") && reason.isEmpty() && !SERVICE_FAILED.equals(getMessage());
     }
 

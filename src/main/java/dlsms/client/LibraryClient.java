@@ -52,8 +52,8 @@ import java.util.function.Function;
  */
 public final class LibraryClient implements AutoCloseable {
 
-    private static final long PAUSE_NANOS_MIN = 25_000_000;
-    private static final long PAUSE_NANOS_MAX = 400_000_000;
+    private static final long BACKOFF_NANOS_MIN = 25_000_000;
+    private static final long BACKOFF_NANOS_MAX = 400_000_000;
     /**
      * The timeout of the first attempt. It is longer than an election, so that a node without a leader has time to find
      * one.
@@ -61,12 +61,12 @@ public final class LibraryClient implements AutoCloseable {
     private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The number of attempts with a short timeout. If they all time out, the call itself may need more time. */
-    private static final int SHORT_TRIES = 2;
+    private static final int SHORT_ATTEMPTS = 2;
 
     /** The maximum jitter added to a suggested retry delay, as a fraction of the delay. */
     private static final double JITTER_MAX = 0.5;
 
-    private static final long LEADER_PAUSE_NANOS = 100_000_000;
+    private static final long LEADER_RETRY_DELAY_NANOS = 100_000_000;
 
     /**
      * The timeout of methods that read the whole state. A node with millions of reservations needs minutes to send them
@@ -76,7 +76,7 @@ public final class LibraryClient implements AutoCloseable {
 
     private final ClientSettings settings;
     private final Channels channels;
-    private final AtomicInteger preferred = new AtomicInteger();
+    private final AtomicInteger preferredNode = new AtomicInteger();
 
     /** @throws IllegalArgumentException if the CA certificate file is invalid */
     public LibraryClient(ClientSettings settings) {
@@ -108,61 +108,63 @@ public final class LibraryClient implements AutoCloseable {
 
     /** @param refusal recognizes answers that are errors */
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Optional<ClusterError>> refusal) {
-        return call(method, request, refusal, SHORT_TRIES, UUID.randomUUID().toString());
+        return call(method, request, refusal, SHORT_ATTEMPTS, UUID.randomUUID().toString());
     }
 
-    /** @param shortTries number of timeouts after which a healthy node gets all the remaining time */
+    /** @param shortAttempts number of timeouts after which a healthy node gets all the remaining time */
     private <Q, A> A call(
             MethodDescriptor<Q, A> method,
             Q request,
             Function<A, Optional<ClusterError>> refusal,
-            int shortTries,
+            int shortAttempts,
             String requestId) {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
-        long pauseNanos = PAUSE_NANOS_MIN;
-        Optional<ClusterError> why = Optional.empty();
-        var majority = new LostMajority(settings.nodes().size());
+        long backoffNanos = BACKOFF_NANOS_MIN;
+        Optional<ClusterError> failure = Optional.empty();
+        var majority = new LostMajorityDetector(settings.nodes().size());
         int timeouts = 0;
         for (int attempt = 1; ; attempt++) {
-            int turn = preferred.get();
+            int nodeIndex = preferredNode.get();
             try {
-                Duration attemptTimeout = majority.isSaid()
+                Duration attemptTimeout = majority.isReported()
                         ? FIRST_ATTEMPT_TIMEOUT
-                        : timeouts >= shortTries && serves(nodeAt(turn)) ? settings.timeout() : attemptTimeout(attempt);
+                        : timeouts >= shortAttempts && serves(nodeAt(nodeIndex))
+                                ? settings.timeout()
+                                : attemptTimeout(attempt);
                 var caller = caller(Optional.of(requestId), deadline, attemptTimeout);
-                return unlessRefused(channels.call(nodeAt(turn), method, request, caller), refusal);
+                return throwIfRefused(channels.call(nodeAt(nodeIndex), method, request, caller), refusal);
             } catch (ClusterError error) {
-                majority.heard(error);
+                majority.recordFailure(error);
                 timeouts += error.timedOut() ? 1 : 0;
                 // If the last attempt merely timed out, the previous failure is more informative.
-                if (why.isEmpty() || !error.timedOut()) {
-                    why = Optional.of(error);
+                if (failure.isEmpty() || !error.timedOut()) {
+                    failure = Optional.of(error);
                 }
                 long waitNanos = waitNanos(error);
-                if (!error.mayPass() || System.nanoTime() + waitNanos - deadline >= 0) {
-                    throw why.get();
+                if (!error.isTransient() || System.nanoTime() + waitNanos - deadline >= 0) {
+                    throw failure.get();
                 }
-                preferred.compareAndSet(turn, turn + 1);
+                preferredNode.compareAndSet(nodeIndex, nodeIndex + 1);
                 if (waitNanos > 0) {
-                    pause(waitNanos);
+                    sleep(waitNanos);
                     continue;
                 }
             }
-            majority.certain().ifPresent(LibraryClient::fail);
+            majority.confirmedError().ifPresent(LibraryClient::fail);
             if (attempt % settings.nodes().size() == 0) {
-                LockSupport.parkNanos(pauseNanos);
-                pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+                LockSupport.parkNanos(backoffNanos);
+                backoffNanos = Math.min(2 * backoffNanos, BACKOFF_NANOS_MAX);
             }
         }
     }
 
-    private static <A> A unlessRefused(A answer, Function<A, Optional<ClusterError>> refusal) {
+    private static <A> A throwIfRefused(A answer, Function<A, Optional<ClusterError>> refusal) {
         refusal.apply(answer).ifPresent(LibraryClient::fail);
         return answer;
     }
 
-    private static void fail(ClusterError why) {
-        throw why;
+    private static void fail(ClusterError failure) {
+        throw failure;
     }
 
     private static long waitNanos(ClusterError error) {
@@ -172,15 +174,15 @@ public final class LibraryClient implements AutoCloseable {
                 .orElse(0L);
     }
 
-    private static void pause(long nanos) {
+    private static void sleep(long nanos) {
         long until = System.nanoTime() + nanos;
         for (long left = nanos; left > 0 && !Thread.currentThread().isInterrupted(); left = until - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
     }
 
-    private NodeAddress nodeAt(int turn) {
-        return settings.nodes().get(Math.floorMod(turn, settings.nodes().size()));
+    private NodeAddress nodeAt(int nodeIndex) {
+        return settings.nodes().get(Math.floorMod(nodeIndex, settings.nodes().size()));
     }
 
     /**
@@ -316,17 +318,18 @@ public final class LibraryClient implements AutoCloseable {
     /**
      * Downloads a backup of the whole state from one node, with a single attempt.
      *
-     * @param piece receives the bytes of the file in order, on this thread
+     * @param chunkConsumer receives the bytes of the file in order, on this thread
      * @throws ClusterError if the call is refused or interrupted
      */
-    public void backup(NodeAddress node, Consumer<ByteBuffer> piece) {
+    public void backup(NodeAddress node, Consumer<ByteBuffer> chunkConsumer) {
         try {
             channels.stream(
                             node,
                             OperatorServiceGrpc.getBackupMethod(),
                             BackupRequest.getDefaultInstance(),
                             new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT))
-                    .forEachRemaining(next -> piece.accept(next.getData().asReadOnlyByteBuffer()));
+                    .forEachRemaining(
+                            next -> chunkConsumer.accept(next.getData().asReadOnlyByteBuffer()));
         } catch (StatusRuntimeException e) {
             throw ClusterError.of(e);
         }
@@ -338,27 +341,27 @@ public final class LibraryClient implements AutoCloseable {
      */
     private <Q, A> A callLeader(MethodDescriptor<Q, A> method, Q request) {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
-        Optional<ClusterError> why = Optional.empty();
-        var majority = new LostMajority(settings.nodes().size());
+        Optional<ClusterError> failure = Optional.empty();
+        var majority = new LostMajorityDetector(settings.nodes().size());
         while (true) {
             for (NodeAddress node : settings.nodes()) {
                 try {
                     return callAt(node, method, request);
                 } catch (ClusterError e) {
-                    if (!e.goesToAnotherNode()) {
+                    if (!e.canTryAnotherNode()) {
                         throw e;
                     }
-                    if (why.isEmpty() || !e.unreachable()) {
-                        why = Optional.of(e);
+                    if (failure.isEmpty() || !e.unreachable()) {
+                        failure = Optional.of(e);
                     }
-                    majority.heard(e);
+                    majority.recordFailure(e);
                 }
             }
-            majority.certain().ifPresent(LibraryClient::fail);
+            majority.confirmedError().ifPresent(LibraryClient::fail);
             if (System.nanoTime() - deadline >= 0) {
-                throw why.orElseThrow();
+                throw failure.orElseThrow();
             }
-            LockSupport.parkNanos(LEADER_PAUSE_NANOS);
+            LockSupport.parkNanos(LEADER_RETRY_DELAY_NANOS);
         }
     }
 

@@ -43,42 +43,43 @@ final class ApiComments {
         Map<List<Integer>, String> byPath = file.getSourceCodeInfo().getLocationList().stream()
                 .filter(Location::hasLeadingComments)
                 .collect(Collectors.toMap(Location::getPathList, ApiComments::text, (one, other) -> one));
-        var level = new Scope(byPath, file.getPackage(), List.of());
+        var fileScope = new Scope(byPath, file.getPackage(), List.of());
         for (int i = 0; i < file.getServiceCount(); i++) {
             ServiceDescriptorProto service = file.getService(i);
-            Scope of = level.at(FileDescriptorProto.SERVICE_FIELD_NUMBER, i, service.getName());
+            Scope scope = fileScope.child(FileDescriptorProto.SERVICE_FIELD_NUMBER, i, service.getName());
             for (int j = 0; j < service.getMethodCount(); j++) {
-                of.at(
+                scope.child(
                         ServiceDescriptorProto.METHOD_FIELD_NUMBER,
                         j,
                         service.getMethod(j).getName());
             }
         }
         for (int i = 0; i < file.getMessageTypeCount(); i++) {
-            add(level, FileDescriptorProto.MESSAGE_TYPE_FIELD_NUMBER, i, file.getMessageType(i));
+            add(fileScope, FileDescriptorProto.MESSAGE_TYPE_FIELD_NUMBER, i, file.getMessageType(i));
         }
         for (int i = 0; i < file.getEnumTypeCount(); i++) {
-            add(level, FileDescriptorProto.ENUM_TYPE_FIELD_NUMBER, i, file.getEnumType(i));
+            add(fileScope, FileDescriptorProto.ENUM_TYPE_FIELD_NUMBER, i, file.getEnumType(i));
         }
     }
 
-    private void add(Scope in, int kind, int place, DescriptorProto message) {
-        Scope of = in.at(kind, place, message.getName());
+    private void add(Scope parent, int fieldNumber, int index, DescriptorProto message) {
+        Scope scope = parent.child(fieldNumber, index, message.getName());
         for (int i = 0; i < message.getFieldCount(); i++) {
-            of.at(DescriptorProto.FIELD_FIELD_NUMBER, i, message.getField(i).getName());
+            scope.child(
+                    DescriptorProto.FIELD_FIELD_NUMBER, i, message.getField(i).getName());
         }
         for (int i = 0; i < message.getNestedTypeCount(); i++) {
-            add(of, DescriptorProto.NESTED_TYPE_FIELD_NUMBER, i, message.getNestedType(i));
+            add(scope, DescriptorProto.NESTED_TYPE_FIELD_NUMBER, i, message.getNestedType(i));
         }
         for (int i = 0; i < message.getEnumTypeCount(); i++) {
-            add(of, DescriptorProto.ENUM_TYPE_FIELD_NUMBER, i, message.getEnumType(i));
+            add(scope, DescriptorProto.ENUM_TYPE_FIELD_NUMBER, i, message.getEnumType(i));
         }
     }
 
-    private static void add(Scope in, int kind, int place, EnumDescriptorProto type) {
-        Scope values = in.at(kind, place, type.getName());
+    private static void add(Scope parent, int fieldNumber, int index, EnumDescriptorProto type) {
+        Scope values = parent.child(fieldNumber, index, type.getName());
         for (int i = 0; i < type.getValueCount(); i++) {
-            values.at(
+            values.child(
                     EnumDescriptorProto.VALUE_FIELD_NUMBER, i, type.getValue(i).getName());
         }
     }
@@ -101,10 +102,10 @@ final class ApiComments {
             comments.put(name, byPath.getOrDefault(path, ""));
         }
 
-        Scope at(int kind, int place, String inner) {
-            var further = new java.util.ArrayList<>(path);
-            further.addAll(List.of(kind, place));
-            return new Scope(byPath, name + "." + inner, List.copyOf(further));
+        Scope child(int fieldNumber, int index, String childName) {
+            var childPath = new java.util.ArrayList<>(path);
+            childPath.addAll(List.of(fieldNumber, index));
+            return new Scope(byPath, name + "." + childName, List.copyOf(childPath));
         }
     }
 }

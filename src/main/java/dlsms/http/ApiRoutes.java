@@ -2,11 +2,11 @@ package dlsms.http;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.value.Times;
 import dlsms.service.Failure;
+import dlsms.service.LocalTimeResolver;
 import dlsms.service.Problem;
 import dlsms.service.Result;
-import dlsms.service.WallClocks;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.BookingRulesServiceGrpc;
@@ -38,9 +38,9 @@ final class ApiRoutes {
     private final MethodCaller methods;
     private final MethodCaller methodsForOldClients;
     private final OldClients oldClients;
-    private final WallClocks clocks;
+    private final LocalTimeResolver clocks;
 
-    ApiRoutes(DirectCalls calls, WallClocks clocks, OldClients oldClients) {
+    ApiRoutes(DirectCalls calls, LocalTimeResolver clocks, OldClients oldClients) {
         this.calls = calls;
         this.methods = new MethodCaller(calls);
         this.methodsForOldClients = MethodCaller.of(calls, oldClients);
@@ -55,19 +55,19 @@ final class ApiRoutes {
     }
 
     private void call(HttpBinding binding, RoutingContext context, Map<String, String> path) {
-        if (!binding.body().isEmpty() && isOtherThanJson(context)) {
+        if (!binding.body().isEmpty() && hasNonJsonBody(context)) {
             String text = "The body must be JSON, with Content-Type: " + JSON;
-            Responses.problem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
+            Responses.sendProblem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
             return;
         }
         var hasLocalTime = new AtomicBoolean();
-        read(binding, context, path, time -> {
+        parseOrRefuse(binding, context, path, time -> {
                     hasLocalTime.set(true);
                     return Times.IN_UTC.apply(time);
                 })
                 .ifPresent(request -> {
                     if (hasLocalTime.get()) {
-                        readAgain(binding, context, path, request);
+                        reparseInLocalZone(binding, context, path, request);
                     } else {
                         call(binding, context, request);
                     }
@@ -78,37 +78,39 @@ final class ApiRoutes {
      * Reparses the request, interpreting local times in the time zone of the branch or seat it refers to. That zone is
      * known only after the first parse.
      */
-    private void readAgain(HttpBinding binding, RoutingContext context, Map<String, String> path, Message request) {
-        Context thread = context.vertx().getOrCreateContext();
-        clocks.at(RequestSubjects.of(request))
-                .thenAccept(result -> thread.runOnContext(nothing -> {
+    private void reparseInLocalZone(
+            HttpBinding binding, RoutingContext context, Map<String, String> path, Message request) {
+        Context eventLoop = context.vertx().getOrCreateContext();
+        clocks.forSubject(RequestSubjects.of(request))
+                .thenAccept(result -> eventLoop.runOnContext(nothing -> {
                     switch (result) {
                         case Result.Ok<Function<LocalDateTime, Instant>>(var clock, var ignored) ->
-                            read(binding, context, path, clock).ifPresent(again -> call(binding, context, again));
+                            parseOrRefuse(binding, context, path, clock)
+                                    .ifPresent(reparsed -> call(binding, context, reparsed));
                         case Result.Failed<Function<LocalDateTime, Instant>>(Failure failure, var ignored) ->
-                            Responses.problem(context, Problem.of(failure));
+                            Responses.sendProblem(context, Problem.of(failure));
                     }
                 }));
     }
 
     /** Parses the request. If it is invalid, sends an error response and returns empty. */
-    private Optional<Message> read(
+    private Optional<Message> parseOrRefuse(
             HttpBinding binding,
             RoutingContext context,
             Map<String, String> path,
-            Function<LocalDateTime, Instant> local) {
+            Function<LocalDateTime, Instant> localTimeResolver) {
         try {
-            return Optional.of(request(binding, context, path, local));
+            return Optional.of(buildRequest(binding, context, path, localTimeResolver));
         } catch (BadInputException e) {
-            Responses.problem(context, Problems.of(e));
+            Responses.sendProblem(context, ProblemJson.of(e));
             return Optional.empty();
         }
     }
 
     private void call(HttpBinding binding, RoutingContext context, Message sent) {
-        Message request = LinkCookie.completed(context, sent);
+        Message request = AccountLinkCookie.addTokenTo(context, sent);
         SessionCookie.prepare(context, request);
-        if (OldClients.sent(context.request())) {
+        if (OldClients.isSenderOf(context.request())) {
             callForOldClient(binding, context, request);
         } else {
             methods.call(binding, 200, context, () -> request);
@@ -128,43 +130,43 @@ final class ApiRoutes {
                             200,
                             context,
                             () -> oldClients.withHiddenRules(rules, (ListBookingRulesResponse) list)),
-                    problem -> Responses.problem(context, problem));
+                    problem -> Responses.sendProblem(context, problem));
         } else {
             methodsForOldClients.call(binding, 200, context, () -> request);
         }
     }
 
-    private Message request(
+    private Message buildRequest(
             HttpBinding binding,
             RoutingContext context,
             Map<String, String> path,
-            Function<LocalDateTime, Instant> local) {
+            Function<LocalDateTime, Instant> localTimeResolver) {
         Message.Builder message = methods.emptyRequest(binding);
-        var reader = new RequestReader(message, local);
-        reader.body(context, binding);
+        var reader = new RequestReader(message, localTimeResolver);
+        reader.readBody(context, binding);
         if (context.request().query() != null) {
             MultiMap query = context.queryParams();
             for (String name : query.names()) {
                 var texts = new ArrayList<>(query.getAll(name));
-                texts.replaceAll(text -> FieldValues.ofQuery(name, text));
-                reader.parameter(name, texts);
+                texts.replaceAll(text -> FieldValues.restorePlusSign(name, text));
+                reader.readParameter(name, texts);
             }
         }
-        path.forEach((field, text) -> reader.parameter(field, List.of(text)));
-        binding.resumesAfter().ifPresent(field -> resume(context.request(), message, field));
+        path.forEach((field, text) -> reader.readParameter(field, List.of(text)));
+        binding.resumeField().ifPresent(field -> setResumePosition(context.request(), message, field));
         return message.build();
     }
 
-    private static void resume(HttpServerRequest request, Message.Builder message, FieldDescriptor field) {
+    private static void setResumePosition(HttpServerRequest request, Message.Builder message, FieldDescriptor field) {
         String last = request.getHeader(LAST_EVENT_ID);
         if (last != null && !last.isEmpty()) {
-            message.setField(field, FieldValues.read(field, LAST_EVENT_ID, last));
+            message.setField(field, FieldValues.parse(field, LAST_EVENT_ID, last));
         }
     }
 
     // Returns whether the request has a body that is not JSON. Such requests are refused, because browsers let other
     // sites send them without a CORS preflight.
-    private static boolean isOtherThanJson(RoutingContext context) {
+    private static boolean hasNonJsonBody(RoutingContext context) {
         String type = Optional.ofNullable(context.request().getHeader(HttpHeaders.CONTENT_TYPE))
                 .map(text -> text.split(";", 2)[0].strip())
                 .orElse("");

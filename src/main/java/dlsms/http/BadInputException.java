@@ -20,7 +20,7 @@ public final class BadInputException extends RuntimeException {
     }
 
     /** Creates the exception for an invalid time, with the same error reason that gRPC callers get. */
-    static BadInputException time(String field, String text) {
+    static BadInputException invalidTime(String field, String text) {
         return new BadInputException("BAD_TIME", field, text);
     }
 

@@ -16,7 +16,7 @@ final class BodyPart {
     static final byte[] GZIP_HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, 0};
 
     /** The minimum size to compress. A shorter part fits into one packet anyway. */
-    static final int LONG_BYTES_MIN = 1_400;
+    static final int COMPRESSION_BYTES_MIN = 1_400;
 
     private static final int STORED_HEADER_BYTES = 5;
 
@@ -26,7 +26,7 @@ final class BodyPart {
 
     BodyPart(byte[] plain) {
         this.plain = plain;
-        deflated = new LazyValue<>(() -> plain.length < LONG_BYTES_MIN ? store(plain) : compress(plain));
+        deflated = new LazyValue<>(() -> plain.length < COMPRESSION_BYTES_MIN ? storedBlock(plain) : compress(plain));
         hash = new LazyValue<>(() -> Sha256.digest().digest(plain));
     }
 
@@ -41,11 +41,11 @@ final class BodyPart {
 
     /** Returns the input for the ETag: the hash of a long part, or a short part itself. */
     byte[] fingerprint() {
-        return plain.length < LONG_BYTES_MIN ? plain : hash.get();
+        return plain.length < COMPRESSION_BYTES_MIN ? plain : hash.get();
     }
 
     /** Returns a block without compression (RFC 1951, 3.2.4). */
-    private static byte[] store(byte[] plain) {
+    private static byte[] storedBlock(byte[] plain) {
         return ByteBuffer.allocate(STORED_HEADER_BYTES + plain.length)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put((byte) 0)

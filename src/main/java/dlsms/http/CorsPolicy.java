@@ -16,7 +16,7 @@ final class CorsPolicy {
     private static final String MAX_AGE_SECONDS = "600";
 
     /** The only endpoint that returns no personal data. Any site may read its response, and proxies may cache it. */
-    static final String FREE_SEATS = "/v1/free";
+    static final String FREE_SEATS_PATH = "/v1/free";
 
     private final List<String> origins;
 
@@ -24,9 +24,9 @@ final class CorsPolicy {
         this.origins = origins;
     }
 
-    void look(RoutingContext context) {
+    void handle(RoutingContext context) {
         HttpServerRequest request = context.request();
-        if (request.path().equals(FREE_SEATS)) {
+        if (request.path().equals(FREE_SEATS_PATH)) {
             context.response().putHeader("Access-Control-Allow-Origin", "*");
             context.next();
             return;

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 final class ErrorPage {
 
     /** A browser's Accept header for a page. Old Java programs also ask for HTML first, followed by image/gif. */
-    private static final Pattern NAVIGATION = Pattern.compile("text/html(?!, image/gif)");
+    private static final Pattern BROWSER_ACCEPT_HEADER = Pattern.compile("text/html(?!, image/gif)");
 
-    private static final String KEY = "error-page";
+    private static final String CONTEXT_KEY = "error-page";
 
     /** The page needs no other file, because a node that is starting or stopping serves none. */
     private static final String HTML = """
@@ -31,35 +31,38 @@ final class ErrorPage {
     }
 
     /** Makes this page the format of a request's errors, if the request is a browser's navigation. */
-    void offer(RoutingContext context) {
+    void enableForBrowser(RoutingContext context) {
         String accepted = context.request().getHeader(HttpHeaders.ACCEPT);
-        if (accepted != null && NAVIGATION.matcher(accepted).lookingAt()) {
-            context.put(KEY, this);
+        if (accepted != null && BROWSER_ACCEPT_HEADER.matcher(accepted).lookingAt()) {
+            context.put(CONTEXT_KEY, this);
         }
     }
 
-    static boolean isWanted(RoutingContext context) {
-        return context.get(KEY) != null;
+    static boolean isEnabled(RoutingContext context) {
+        return context.get(CONTEXT_KEY) != null;
     }
 
     /** @param detail the text that a program would get */
     static void send(RoutingContext context, int status, String detail) {
-        Language language = context.<ErrorPage>get(KEY).translations.get().choose(PageTemplates.preferred(context));
+        Language language = context.<ErrorPage>get(CONTEXT_KEY)
+                .translations
+                .get()
+                .choose(PageTemplates.preferredLanguages(context));
         String page = HTML.formatted(
-                Html.escaped(language.tag()),
+                Html.escape(language.tag()),
                 text(language, "language:direction"),
                 text(language, "app:name"),
                 text(language, status == 404 ? "app:not-found" : "app:not-shown"),
                 text(language, "app:start-page"),
                 status,
-                Html.escaped(detail));
+                Html.escape(detail));
         context.response()
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
                 .putHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
-        Responses.send(context, status, StaticPages.type("error.html"), EncodedMessage.of(page));
+        Responses.send(context, status, StaticPages.contentType("error.html"), ResponseBody.of(page));
     }
 
     private static String text(Language language, String key) {
-        return Html.escaped(language.texts().get(key).general());
+        return Html.escape(language.texts().get(key).defaultForm());
     }
 }

@@ -25,15 +25,17 @@ final class FieldCache {
     private static final int FIELD_BYTES_MAX = 128 << 10;
 
     // Guarded by this.
-    private final LinkedHashMap<Content, BodyPart> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<FieldValue, BodyPart> cached = new LinkedHashMap<>(16, 0.75f, true);
     private int cachedBytes;
 
     /** A field with its values in the wire format. */
-    private record Content(JsonPrinter.Field field, byte[] wire) {
+    private record FieldValue(JsonPrinter.Field field, byte[] wire) {
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Content content && field.equals(content.field) && Arrays.equals(wire, content.wire);
+            return other instanceof FieldValue content
+                    && field.equals(content.field)
+                    && Arrays.equals(wire, content.wire);
         }
 
         @Override
@@ -44,29 +46,29 @@ final class FieldCache {
         }
     }
 
-    EncodedMessage encode(Message message) {
+    ResponseBody encode(Message message) {
         return message.getSerializedSize() < FIELD_BYTES_MIN
-                ? EncodedMessage.of(message)
-                : new EncodedMessage(parts(message));
+                ? ResponseBody.of(message)
+                : new ResponseBody(parts(message));
     }
 
     List<BodyPart> parts(Message message) {
         byte[] wire = message.toByteArray();
         var parts = new ArrayList<BodyPart>();
-        JsonBytes between = new JsonBytes().add('{');
+        JsonBytes uncached = new JsonBytes().add('{');
         int from = 0;
         for (JsonPrinter.Field field : JsonPrinter.fields(message.getDescriptorForType())) {
             int to = endOf(field, wire, from);
             if (to - from < FIELD_BYTES_MIN || to - from > FIELD_BYTES_MAX) {
-                JsonPrinter.print(field, wire, from, to, between);
+                JsonPrinter.print(field, wire, from, to, uncached);
             } else {
-                parts.add(new BodyPart(between.take()));
-                parts.add(part(new Content(field, Arrays.copyOfRange(wire, from, to))));
-                between.add(',');
+                parts.add(new BodyPart(uncached.take()));
+                parts.add(cachedPart(new FieldValue(field, Arrays.copyOfRange(wire, from, to))));
+                uncached.add(',');
             }
             from = to;
         }
-        parts.add(new BodyPart(between.close('}').take()));
+        parts.add(new BodyPart(uncached.close('}').take()));
         return parts;
     }
 
@@ -79,12 +81,12 @@ final class FieldCache {
                 end = from + in.getTotalBytesRead();
             }
         } catch (IOException e) {
-            throw JsonPrinter.unreadable(e);
+            throw JsonPrinter.parseFailure(e);
         }
         return end;
     }
 
-    private synchronized BodyPart part(Content content) {
+    private synchronized BodyPart cachedPart(FieldValue content) {
         BodyPart known = cached.get(content);
         if (known != null) {
             return known;

@@ -9,7 +9,7 @@ import com.google.protobuf.FieldMask;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.FieldMaskUtil;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.value.Times;
 import java.math.BigDecimal;
 import java.text.ParseException;
 import java.time.Instant;
@@ -28,10 +28,11 @@ import java.util.stream.Collectors;
 public final class FieldValues {
 
     /** Matches a time of day whose offset has a space instead of its plus sign. */
-    private static final Pattern LOST_PLUS = Pattern.compile("([T ]\\d\\d:?\\d\\d\\S*) (\\d\\d(?::?\\d\\d)?)$");
+    private static final Pattern OFFSET_WITHOUT_PLUS =
+            Pattern.compile("([T ]\\d\\d:?\\d\\d\\S*) (\\d\\d(?::?\\d\\d)?)$");
 
     /** Matches whitespace in Base64 text, because many encoders insert line breaks. */
-    private static final Pattern SPACE = Pattern.compile("\\s");
+    private static final Pattern WHITESPACE = Pattern.compile("\\s");
 
     private static final int NUMBER_CHARS_MAX = 40;
 
@@ -45,40 +46,41 @@ public final class FieldValues {
      *
      * @throws BadInputException if the text is not valid for the field
      */
-    public static Object read(FieldDescriptor field, String name, String text) {
-        return read(field, name, text, Times.IN_UTC);
+    public static Object parse(FieldDescriptor field, String name, String text) {
+        return parse(field, name, text, Times.IN_UTC);
     }
 
     /**
      * Parses a single value of the field.
      *
      * @param name the field name to use in error messages
-     * @param local converts a time that has no zone
+     * @param localTimeResolver converts a time that has no zone
      * @throws BadInputException if the text is not valid for the field
      */
-    static Object read(FieldDescriptor field, String name, String text, Function<LocalDateTime, Instant> local) {
+    static Object parse(
+            FieldDescriptor field, String name, String text, Function<LocalDateTime, Instant> localTimeResolver) {
         try {
             return switch (field.getJavaType()) {
-                case INT -> isPlain(text) ? Integer.parseInt(text) : new BigDecimal(text).intValueExact();
-                case LONG -> isPlain(text) ? Long.parseLong(text) : new BigDecimal(text).longValueExact();
+                case INT -> isPlainInteger(text) ? Integer.parseInt(text) : new BigDecimal(text).intValueExact();
+                case LONG -> isPlainInteger(text) ? Long.parseLong(text) : new BigDecimal(text).longValueExact();
                 case FLOAT -> Float.parseFloat(text);
                 case DOUBLE -> Double.parseDouble(text);
-                case BOOLEAN -> bool(name, text);
+                case BOOLEAN -> parseBoolean(name, text);
                 case STRING -> text;
-                case ENUM -> enumValue(field, name, text);
-                case MESSAGE -> message(field, name, text, local);
-                case BYTE_STRING -> bytes(name, text);
+                case ENUM -> parseEnum(field, name, text);
+                case MESSAGE -> parseMessage(field, name, text, localTimeResolver);
+                case BYTE_STRING -> parseBytes(name, text);
             };
         } catch (NumberFormatException e) {
-            throw new BadInputException(name, name + " is not a number, or too large: " + shortened(text));
+            throw new BadInputException(name, name + " is not a number, or too large: " + abbreviate(text));
         } catch (ArithmeticException e) {
-            throw new BadInputException(name, name + " is not a whole number, or too large: " + shortened(text));
+            throw new BadInputException(name, name + " is not a whole number, or too large: " + abbreviate(text));
         }
     }
 
     // Returns whether to parse the text as a plain integer. Other forms need BigDecimal, because 33, 33.0 and 3.3e1 are
     // the same number in JSON.
-    private static boolean isPlain(String text) {
+    private static boolean isPlainInteger(String text) {
         return text.length() > NUMBER_CHARS_MAX
                 || (text.indexOf('.') < 0 && text.indexOf('e') < 0 && text.indexOf('E') < 0);
     }
@@ -87,9 +89,9 @@ public final class FieldValues {
      * Returns the value of a query parameter, restoring the plus sign in times. In a query, + means a space, so {@code
      * 10:00+01:00} arrives as {@code 10:00 01:00}.
      */
-    public static String ofQuery(String name, String text) {
+    public static String restorePlusSign(String name, String text) {
         return name.endsWith("_time") || name.endsWith("Time")
-                ? LOST_PLUS.matcher(text).replaceFirst("$1+$2")
+                ? OFFSET_WITHOUT_PLUS.matcher(text).replaceFirst("$1+$2")
                 : text;
     }
 
@@ -101,25 +103,25 @@ public final class FieldValues {
         return TEXT_TYPES.contains(field.getMessageType());
     }
 
-    static ByteString bytes(String name, String text) {
+    static ByteString parseBytes(String name, String text) {
         try {
             String standard =
-                    SPACE.matcher(text).replaceAll("").replace('-', '+').replace('_', '/');
+                    WHITESPACE.matcher(text).replaceAll("").replace('-', '+').replace('_', '/');
             return ByteString.copyFrom(Base64.getDecoder().decode(standard));
         } catch (IllegalArgumentException e) {
-            throw new BadInputException(name, name + " is not in Base64: " + shortened(text));
+            throw new BadInputException(name, name + " is not in Base64: " + abbreviate(text));
         }
     }
 
-    private static boolean bool(String name, String text) {
+    private static boolean parseBoolean(String name, String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw new BadInputException(name, name + " is true or false, not " + shortened(text));
+            default -> throw new BadInputException(name, name + " is true or false, not " + abbreviate(text));
         };
     }
 
-    private static EnumValueDescriptor enumValue(FieldDescriptor field, String name, String text) {
+    private static EnumValueDescriptor parseEnum(FieldDescriptor field, String name, String text) {
         EnumValueDescriptor value = field.getEnumType().findValueByName(text);
         if (value != null && value.getNumber() != 0) {
             return value;
@@ -128,38 +130,40 @@ public final class FieldValues {
                 .filter(each -> each.getNumber() != 0)
                 .map(EnumValueDescriptor::getName)
                 .collect(Collectors.joining(", "));
-        throw new BadInputException(name, name + " is one of " + known + ", not " + shortened(text));
+        throw new BadInputException(name, name + " is one of " + known + ", not " + abbreviate(text));
     }
 
-    private static Object message(
-            FieldDescriptor field, String name, String text, Function<LocalDateTime, Instant> local) {
+    private static Object parseMessage(
+            FieldDescriptor field, String name, String text, Function<LocalDateTime, Instant> localTimeResolver) {
         return switch (field.getMessageType().getFullName()) {
-            case "google.protobuf.Timestamp" -> timestamp(name, text, local);
-            case "google.protobuf.Duration" -> duration(name, text);
+            case "google.protobuf.Timestamp" -> parseTimestamp(name, text, localTimeResolver);
+            case "google.protobuf.Duration" -> parseDuration(name, text);
             case "google.protobuf.FieldMask" -> FieldMaskUtil.fromJsonString(text);
             default -> throw new BadInputException(name, name + " is an object and can't be given here");
         };
     }
 
-    private static Timestamp timestamp(String name, String text, Function<LocalDateTime, Instant> local) {
-        Instant moment = Times.parse(text, local)
-                .orElseThrow(() -> BadInputException.time(name, Times.problem(name) + ", not " + shortened(text)));
+    private static Timestamp parseTimestamp(
+            String name, String text, Function<LocalDateTime, Instant> localTimeResolver) {
+        Instant moment = Times.parse(text, localTimeResolver)
+                .orElseThrow(() ->
+                        BadInputException.invalidTime(name, Times.errorMessage(name) + ", not " + abbreviate(text)));
         return Timestamp.newBuilder()
                 .setSeconds(moment.getEpochSecond())
                 .setNanos(moment.getNano())
                 .build();
     }
 
-    private static Duration duration(String name, String text) {
+    private static Duration parseDuration(String name, String text) {
         try {
             return Durations.parse(text);
         } catch (ParseException e) {
-            throw new BadInputException(name, name + " is a number of seconds such as 1.5s, not " + shortened(text));
+            throw new BadInputException(name, name + " is a number of seconds such as 1.5s, not " + abbreviate(text));
         }
     }
 
-    private static String shortened(String text) {
-        int shown = 40;
-        return "'" + (text.length() > shown ? text.substring(0, shown) + "…" : text) + "'";
+    private static String abbreviate(String text) {
+        int charsMax = 40;
+        return "'" + (text.length() > charsMax ? text.substring(0, charsMax) + "…" : text) + "'";
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param path the path template, such as {@code /v1/seats/{seat_id}}
  * @param body the field that the body maps to; {@code *} for the whole message; empty if there is no body
  * @param name the method's full gRPC name, such as {@code dlsms.v1.SeatService/GetSeat}
- * @param resumesAfter the request field that specifies where to resume an interrupted stream, if the method has one
+ * @param resumeField the request field that specifies where to resume an interrupted stream, if the method has one
  */
 public record HttpBinding(
         MethodDescriptor method,
@@ -28,9 +28,9 @@ public record HttpBinding(
         String body,
         String name,
         MethodRule rule,
-        Optional<FieldDescriptor> resumesAfter) {
+        Optional<FieldDescriptor> resumeField) {
 
-    private static final Pattern FIELD = Pattern.compile("\\{([a-z_]+)}");
+    private static final Pattern FIELD_PATTERN = Pattern.compile("\\{([a-z_]+)}");
 
     public HttpBinding(MethodDescriptor method, HttpMethod verb, String path, String body) {
         this(
@@ -71,7 +71,7 @@ public record HttpBinding(
      */
     public String pattern() {
         var pattern = new StringBuilder();
-        Matcher fields = FIELD.matcher(path);
+        Matcher fields = FIELD_PATTERN.matcher(path);
         int from = 0;
         while (fields.find()) {
             pattern.append(Pattern.quote(path.substring(from, fields.start()))).append("([^/]+?)");
@@ -81,11 +81,15 @@ public record HttpBinding(
     }
 
     public List<String> pathFields() {
-        return FIELD.matcher(path).results().map(found -> found.group(1)).toList();
+        return FIELD_PATTERN
+                .matcher(path)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     /** Returns whether the response is a stream of messages. */
-    public boolean streams() {
+    public boolean isStreaming() {
         return method.toProto().getServerStreaming();
     }
 
@@ -97,13 +101,13 @@ public record HttpBinding(
     }
 
     /** Returns whether a call may take longer than a minute. */
-    boolean takesLong() {
+    boolean isLongRunning() {
         return rule().getTime() == MethodRule.Time.HOUR || isUpload();
     }
 
     /** Returns whether spaces may precede a slow response to keep its connection open. They would corrupt a file. */
-    boolean isPadded() {
-        return takesLong() && rule().getFilesCount() == 0;
+    boolean allowsKeepalivePadding() {
+        return isLongRunning() && rule().getFilesCount() == 0;
     }
 
     /** Returns whether the request may hold a large file. */

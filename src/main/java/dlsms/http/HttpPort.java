@@ -3,8 +3,8 @@ package dlsms.http;
 import dlsms.integration.language.Translations;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.Permit;
+import dlsms.service.LocalTimeResolver;
 import dlsms.service.Problem;
-import dlsms.service.WallClocks;
 import dlsms.service.grpc.DirectCalls;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.DeploymentOptions;
@@ -57,29 +57,29 @@ public final class HttpPort implements AutoCloseable {
     public static final int REQUEST_BYTES_MAX = 1 << 20;
 
     private static final int HEADERS_BYTES_MAX = 16 << 10;
-    private static final int LINE_BYTES_MAX = 8 << 10;
-    private static final int IDLE_SECONDS_MAX = 60;
-    static final long REQUEST_MILLIS_MAX = 15_000;
+    private static final int REQUEST_LINE_BYTES_MAX = 8 << 10;
+    private static final int IDLE_TIMEOUT_SECONDS = 60;
+    static final long REQUEST_TIMEOUT_MILLIS = 15_000;
     /**
      * The timeout for opening the port. Opening normally takes milliseconds, but must also succeed on a heavily loaded
      * machine.
      */
-    private static final long OPENING_SECONDS_MAX = 60;
+    private static final long OPEN_TIMEOUT_SECONDS = 60;
 
-    private static final long CLOSING_SECONDS_MAX = 10;
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     /**
      * The number of event loops that share the connections. One loop would be too slow to update thousands of clients
      * that watch seats.
      */
-    private static final int LOOPS = 2;
+    private static final int EVENT_LOOP_COUNT = 2;
 
     /** The first path segments of API methods, in both the current API and the original system's API. */
-    private static final Set<String> CALLS =
+    private static final Set<String> API_PREFIXES =
             Set.of("/v1", "/auth", "/seats", "/branches", "/reservations", "/waitlist", "/notifications");
 
     /** Matches the paths of custom methods, such as {@code /v1/reservations/7:checkIn}. */
-    private static final Pattern ACTION = Pattern.compile("/v1/.*:[A-Za-z]+");
+    private static final Pattern CUSTOM_METHOD_PATH = Pattern.compile("/v1/.*:[A-Za-z]+");
 
     /** The HSTS header value, which makes browsers use only TLS for one year. */
     private static final String HSTS = "max-age=31536000";
@@ -95,9 +95,9 @@ public final class HttpPort implements AutoCloseable {
     private final int port;
 
     /** Connections that have not sent a request yet. */
-    private final Set<HttpConnection> silent = ConcurrentHashMap.newKeySet();
+    private final Set<HttpConnection> awaitingFirstRequest = ConcurrentHashMap.newKeySet();
 
-    private volatile List<HttpServer> secure = List.of();
+    private volatile List<HttpServer> tlsServers = List.of();
     private volatile Supplier<Router> router;
     private volatile ErrorPage errorPage = new ErrorPage(Translations::bundled);
 
@@ -119,7 +119,7 @@ public final class HttpPort implements AutoCloseable {
      * @throws IOException if the port can't be opened
      */
     public void listen(InetSocketAddress address, KeyManagerFactory keys) throws IOException {
-        secure = listen(
+        tlsServers = listen(
                 () -> new HttpServerOptions()
                         .setSsl(true)
                         .setUseAlpn(true)
@@ -128,22 +128,22 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /** Replaces the key and certificate used for new connections. */
-    public void renew(KeyManagerFactory keys) {
-        secure.forEach(each -> each.updateSSLOptions(
+    public void updateKeys(KeyManagerFactory keys) {
+        tlsServers.forEach(each -> each.updateSSLOptions(
                 new ServerSSLOptions().setUseAlpn(true).setKeyCertOptions(KeyCertOptions.wrap(keys))));
     }
 
-    private HttpServer server(HttpServerOptions options) {
-        return vertx.createHttpServer(options.setIdleTimeout(IDLE_SECONDS_MAX)
+    private HttpServer createServer(HttpServerOptions options) {
+        return vertx.createHttpServer(options.setIdleTimeout(IDLE_TIMEOUT_SECONDS)
                         .setMaxHeaderSize(HEADERS_BYTES_MAX)
-                        .setMaxInitialLineLength(LINE_BYTES_MAX)
+                        .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
                         .setHttp2ClearTextEnabled(false)
                         .setHandle100ContinueAutomatically(true)
                         .setPerFrameWebSocketCompressionSupported(false)
                         .setPerMessageWebSocketCompressionSupported(false))
-                .connectionHandler(this::connected)
+                .connectionHandler(this::onConnect)
                 .invalidRequestHandler(request -> {
-                    Responses.date(request.response());
+                    Responses.setDate(request.response());
                     HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
                 })
                 .requestHandler(this::handle);
@@ -159,7 +159,7 @@ public final class HttpPort implements AutoCloseable {
 
     private static VertxOptions options() {
         return new VertxOptions()
-                .setEventLoopPoolSize(LOOPS)
+                .setEventLoopPoolSize(EVENT_LOOP_COUNT)
                 .setWorkerPoolSize(1)
                 .setInternalBlockingPoolSize(1)
                 .setPreferNativeTransport(true)
@@ -178,22 +178,23 @@ public final class HttpPort implements AutoCloseable {
                 ? SocketAddress.sharedRandomPort(
                         randomPorts.incrementAndGet(), address.getAddress().getHostAddress())
                 : SocketAddress.inetSocketAddress(address);
-        List<HttpServer> made =
-                Stream.generate(() -> server(options.get())).limit(LOOPS).toList();
-        Iterator<HttpServer> rest = made.iterator();
+        List<HttpServer> servers = Stream.generate(() -> createServer(options.get()))
+                .limit(EVENT_LOOP_COUNT)
+                .toList();
+        Iterator<HttpServer> rest = servers.iterator();
         // Each verticle instance gets its own event loop. Servers opened from one thread would share a loop.
         await(vertx.deployVerticle(
                 () -> {
                     HttpServer next = rest.next();
                     return context -> next.listen(shared);
                 },
-                new DeploymentOptions().setInstances(LOOPS)));
-        return made;
+                new DeploymentOptions().setInstances(EVENT_LOOP_COUNT)));
+        return servers;
     }
 
     private void await(Future<?> open) throws IOException {
         try {
-            open.toCompletionStage().toCompletableFuture().get(OPENING_SECONDS_MAX, TimeUnit.SECONDS);
+            open.toCompletionStage().toCompletableFuture().get(OPEN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             vertx.close();
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
@@ -205,17 +206,17 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Starts serving the API. The routes are created lazily, by the first request or by {@link #prepare}.
+     * Starts serving the API. The routes are created lazily, by the first request or by {@link #warmUp}.
      *
-     * @param others creates the routes that other packages contribute
+     * @param extraRoutes creates the routes that other packages contribute
      * @param clocks converts times that have no zone
      * @param origins the other sites whose pages may call the API with a token
      * @param signIn adds the routes for signing in and out
      */
     public void open(
             DirectCalls calls,
-            Function<DirectCalls, List<Route>> others,
-            WallClocks clocks,
+            Function<DirectCalls, List<Route>> extraRoutes,
+            LocalTimeResolver clocks,
             List<String> origins,
             Consumer<Router> signIn,
             Supplier<Translations> translations,
@@ -223,15 +224,15 @@ public final class HttpPort implements AutoCloseable {
         errorPage = new ErrorPage(translations);
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(
-                    new ApiRoutes(calls, clocks, oldClients).all().stream(), others.apply(calls).stream());
-            Router all = api(routes.toList(), calls, origins, translations);
-            signIn.accept(all);
-            return all;
+                    new ApiRoutes(calls, clocks, oldClients).all().stream(), extraRoutes.apply(calls).stream());
+            Router apiRouter = apiRouter(routes.toList(), calls, origins, translations);
+            signIn.accept(apiRouter);
+            return apiRouter;
         });
     }
 
     /** Creates the routes now, so that the first request doesn't have to wait for them. */
-    public void prepare() {
+    public void warmUp() {
         Objects.requireNonNull(router.get());
     }
 
@@ -240,34 +241,34 @@ public final class HttpPort implements AutoCloseable {
         return router.get();
     }
 
-    private Router api(
+    private Router apiRouter(
             List<Route> routes, DirectCalls calls, List<String> origins, Supplier<Translations> translations) {
-        Router all = router();
+        Router apiRouter = router();
         var table = new RouteTable(routes);
         var texts = new PageTexts(translations);
         var templates = new PageTemplates(translations);
-        new PageBundles(translations, texts, templates).addTo(all);
-        texts.addTo(all);
-        new StaticPages(templates).addTo(all);
+        new PageBundles(translations, texts, templates).addTo(apiRouter);
+        texts.addTo(apiRouter);
+        new StaticPages(templates).addTo(apiRouter);
         if (!origins.isEmpty()) {
-            handleCalls(all, new CorsPolicy(origins)::look);
+            handleCalls(apiRouter, new CorsPolicy(origins)::handle);
         }
-        handleCalls(all, new RequestBodies(gate, calls, routes)::read);
-        handleCalls(all, context -> dispatchUnlessForged(context, table, calls));
-        all.errorHandler(404, context -> refuseUnrouted(context, table.verbs(context.normalizedPath())));
-        all.errorHandler(405, context -> refuseUnrouted(context, "GET, HEAD"));
-        all.get("/v1/openapi.json").handler(new OpenApiPage()::show);
-        new DeskCodes().addTo(all);
-        return all;
+        handleCalls(apiRouter, new RequestBodies(gate, calls, routes)::read);
+        handleCalls(apiRouter, context -> dispatchUnlessForged(context, table, calls));
+        apiRouter.errorHandler(404, context -> refuseUnrouted(context, table.allowedMethods(context.normalizedPath())));
+        apiRouter.errorHandler(405, context -> refuseUnrouted(context, "GET, HEAD"));
+        apiRouter.get("/v1/openapi.json").handler(new OpenApiPage()::handle);
+        new QrCodeRoute().addTo(apiRouter);
+        return apiRouter;
     }
 
     // Adds a handler for API calls. Its route matches everything, so it must precede the routes that have a path: a
     // later match would turn their 405 into 404.
     private static void handleCalls(Router router, Handler<RoutingContext> handler) {
-        router.route().order(StaticPages.ORDER).handler(context -> {
+        router.route().order(StaticPages.ROUTE_ORDER).handler(context -> {
             String path = context.normalizedPath();
             int end = path.indexOf('/', 1);
-            if (CALLS.contains(end < 0 ? path : path.substring(0, end))) {
+            if (API_PREFIXES.contains(end < 0 ? path : path.substring(0, end))) {
                 handler.handle(context);
             } else {
                 context.next();
@@ -279,12 +280,12 @@ public final class HttpPort implements AutoCloseable {
     private static void refuseUnrouted(RoutingContext context, String allowed) {
         // An unknown action matches other routes as part of an id.
         boolean isAction = context.request().method() == HttpMethod.POST
-                && ACTION.matcher(context.request().path()).matches();
+                && CUSTOM_METHOD_PATH.matcher(context.request().path()).matches();
         if (allowed.isEmpty() || isAction) {
-            failed(context, 404);
+            sendError(context, 404);
         } else {
             context.response().putHeader("Allow", allowed);
-            failed(context, 405);
+            sendError(context, 405);
         }
     }
 
@@ -296,65 +297,65 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /** Returns a router that serves only the monitoring pages and answers all other requests with 503. */
-    private Supplier<Router> monitoringOnly(String why) {
-        Router none = router();
-        none.route().handler(context -> Responses.problem(context, 503, "NOT_READY", why));
-        return () -> none;
+    private Supplier<Router> monitoringOnly(String message) {
+        Router statusRouter = router();
+        statusRouter.route().handler(context -> Responses.sendProblem(context, 503, "NOT_READY", message));
+        return () -> statusRouter;
     }
 
     private Router router() {
         Router next = Router.router(vertx);
-        next.route().order(Integer.MIN_VALUE).handler(this::begin);
+        next.route().order(Integer.MIN_VALUE).handler(this::beginRequest);
         pages.forEach((path, page) -> next.route(path)
                 .method(HttpMethod.GET)
                 .method(HttpMethod.HEAD)
-                .handler(context -> show(context, page.get())));
+                .handler(context -> sendPage(context, page.get())));
         for (int status : new int[] {400, 404, 405, 500}) {
-            next.errorHandler(status, context -> failed(context, status));
+            next.errorHandler(status, context -> sendError(context, status));
         }
         return next;
     }
 
-    private static void show(RoutingContext context, Page page) {
-        Responses.json(context, page.code(), page.contentType(), page.text());
+    private static void sendPage(RoutingContext context, Page page) {
+        Responses.sendJson(context, page.code(), page.contentType(), page.text());
     }
 
-    private static void failed(RoutingContext context, int status) {
+    private static void sendError(RoutingContext context, int status) {
         if (status >= 500) {
             LOG.error("event=http-failed path={}", context.request().path(), context.failure());
         }
-        HttpResponseStatus known = HttpResponseStatus.valueOf(status);
+        HttpResponseStatus httpStatus = HttpResponseStatus.valueOf(status);
         String text = switch (status) {
             case 404 -> "Not found";
             case 405 -> "Method not allowed";
-            default -> known.reasonPhrase();
+            default -> httpStatus.reasonPhrase();
         };
-        String reason = known.reasonPhrase().toUpperCase(Locale.ROOT).replace(' ', '_');
-        Responses.problem(context, status, reason, text);
+        String reason = httpStatus.reasonPhrase().toUpperCase(Locale.ROOT).replace(' ', '_');
+        Responses.sendProblem(context, status, reason, text);
     }
 
-    private void connected(HttpConnection connection) {
-        Permit permit = gate.connect(RemoteAddress.address(connection.remoteAddress()));
-        silent.add(connection);
+    private void onConnect(HttpConnection connection) {
+        Permit permit = gate.acquireConnection(RemoteAddress.of(connection.remoteAddress()));
+        awaitingFirstRequest.add(connection);
         // A separate timer is needed, because the idle timeout misses clients that send headers one byte at a time.
-        long timer = vertx.setTimer(REQUEST_MILLIS_MAX, late -> {
-            if (silent.contains(connection)) {
+        long timer = vertx.setTimer(REQUEST_TIMEOUT_MILLIS, late -> {
+            if (awaitingFirstRequest.contains(connection)) {
                 connection.close();
             }
         });
         connection.closeHandler(closed -> {
             vertx.cancelTimer(timer);
-            silent.remove(connection);
-            permit.giveBack();
+            awaitingFirstRequest.remove(connection);
+            permit.release();
         });
-        if (permit.refusedFor().isPresent()) {
+        if (permit.refusingLimit().isPresent()) {
             connection.close();
         }
     }
 
     private void handle(HttpServerRequest request) {
-        silent.remove(request.connection());
-        Responses.date(request.response());
+        awaitingFirstRequest.remove(request.connection());
+        Responses.setDate(request.response());
         if (Responses.isSecure(request)) {
             request.response().putHeader("Strict-Transport-Security", HSTS);
         }
@@ -362,12 +363,12 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /** The first handler of every request. */
-    private void begin(RoutingContext context) {
-        errorPage.offer(context);
+    private void beginRequest(RoutingContext context) {
+        errorPage.enableForBrowser(context);
         String uri = context.request().uri();
         // The router would report a bad escape as an internal error.
         if (uri.contains("%") && BAD_ESCAPE.matcher(uri).find()) {
-            Responses.problem(context, 400, "BAD_REQUEST", "The address has a % that two digits must follow");
+            Responses.sendProblem(context, 400, "BAD_REQUEST", "The address has a % that two digits must follow");
         } else {
             context.next();
         }
@@ -381,7 +382,7 @@ public final class HttpPort implements AutoCloseable {
                     "none",
                     problem,
                     MethodCaller.caller(context, context.vertx().getOrCreateContext()));
-            Responses.problem(context, 403, problem.reason(), text);
+            Responses.sendProblem(context, 403, problem.reason(), text);
         } else {
             routes.dispatch(context);
         }
@@ -393,13 +394,13 @@ public final class HttpPort implements AutoCloseable {
 
     /** Returns the TLS port, or empty if TLS is not used. */
     public Optional<Integer> securePort() {
-        return secure.stream().findFirst().map(HttpServer::actualPort);
+        return tlsServers.stream().findFirst().map(HttpServer::actualPort);
     }
 
     @Override
     public void close() {
         try {
-            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSING_SECONDS_MAX, TimeUnit.SECONDS);
+            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("event=http-not-closed", e);
         } catch (InterruptedException e) {

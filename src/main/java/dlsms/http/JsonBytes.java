@@ -13,7 +13,7 @@ final class JsonBytes {
     private int size;
 
     JsonBytes add(char ascii) {
-        reserve(1);
+        ensureCapacity(1);
         bytes[size++] = (byte) ascii;
         return this;
     }
@@ -27,15 +27,15 @@ final class JsonBytes {
     }
 
     private JsonBytes add(byte[] text, int from, int to) {
-        reserve(to - from);
+        ensureCapacity(to - from);
         System.arraycopy(text, from, bytes, size, to - from);
         size += to - from;
         return this;
     }
 
-    private void reserve(int more) {
-        if (size + more > bytes.length) {
-            bytes = Arrays.copyOf(bytes, size + more + size / 2);
+    private void ensureCapacity(int extraBytes) {
+        if (size + extraBytes > bytes.length) {
+            bytes = Arrays.copyOf(bytes, size + extraBytes + size / 2);
         }
     }
 
@@ -52,12 +52,12 @@ final class JsonBytes {
     }
 
     /** Adds a string that needs no escapes. */
-    void quoted(String text) {
+    void addQuoted(String text) {
         add('"').add(text).add('"');
     }
 
     /** Adds a string. Characters that are special in HTML or JavaScript are escaped too. */
-    void escaped(byte[] utf8, int from, int to) {
+    void addEscaped(byte[] utf8, int from, int to) {
         add('"');
         int copied = from;
         for (int at = from; at < to; at++) {
@@ -94,26 +94,26 @@ final class JsonBytes {
     }
 
     /** Adds a time of the years 1 to 9999 as in RFC 3339, with 0, 3, 6 or 9 fractional digits. */
-    void time(long epochSeconds, int nanos) {
+    void addTime(long epochSeconds, int nanos) {
         LocalDateTime time = LocalDateTime.ofEpochSecond(epochSeconds, 0, ZoneOffset.UTC);
-        digits('"', time.getYear(), 4);
-        digits('-', time.getMonthValue(), 2);
-        digits('-', time.getDayOfMonth(), 2);
-        digits('T', time.getHour(), 2);
-        digits(':', time.getMinute(), 2);
-        digits(':', time.getSecond(), 2);
+        addDigits('"', time.getYear(), 4);
+        addDigits('-', time.getMonthValue(), 2);
+        addDigits('-', time.getDayOfMonth(), 2);
+        addDigits('T', time.getHour(), 2);
+        addDigits(':', time.getMinute(), 2);
+        addDigits(':', time.getSecond(), 2);
         if (nanos % 1_000 != 0) {
-            digits('.', nanos, 9);
+            addDigits('.', nanos, 9);
         } else if (nanos % 1_000_000 != 0) {
-            digits('.', nanos / 1_000, 6);
+            addDigits('.', nanos / 1_000, 6);
         } else if (nanos != 0) {
-            digits('.', nanos / 1_000_000, 3);
+            addDigits('.', nanos / 1_000_000, 3);
         }
         add('Z').add('"');
     }
 
-    private void digits(char before, int number, int count) {
-        add(before).reserve(count);
+    private void addDigits(char separator, int number, int count) {
+        add(separator).ensureCapacity(count);
         int rest = number;
         for (int at = size + count - 1; at >= size; at--) {
             bytes[at] = (byte) ('0' + rest % 10);

@@ -80,10 +80,10 @@ final class JsonPrinter {
     static JsonBytes print(Message message, JsonBytes out) {
         byte[] wire = message.toByteArray();
         try {
-            new JsonPrinter(wire, 0, wire.length, out).object(message.getDescriptorForType());
+            new JsonPrinter(wire, 0, wire.length, out).printObject(message.getDescriptorForType());
             return out;
         } catch (IOException e) {
-            throw unreadable(e);
+            throw parseFailure(e);
         }
     }
 
@@ -92,14 +92,14 @@ final class JsonPrinter {
         try {
             var printer = new JsonPrinter(wire, from, to, out);
             printer.nextTag();
-            printer.field(field);
+            printer.printField(field);
             return out;
         } catch (IOException e) {
-            throw unreadable(e);
+            throw parseFailure(e);
         }
     }
 
-    static IllegalStateException unreadable(IOException cause) {
+    static IllegalStateException parseFailure(IOException cause) {
         return new IllegalStateException("a message that was just serialized can't be read", cause);
     }
 
@@ -113,11 +113,11 @@ final class JsonPrinter {
                         .toList());
     }
 
-    private void object(Descriptor type) throws IOException {
+    private void printObject(Descriptor type) throws IOException {
         out.add('{');
         nextTag();
         for (Field field : fields(type)) {
-            field(field);
+            printField(field);
         }
         out.close('}');
     }
@@ -126,108 +126,108 @@ final class JsonPrinter {
         tag = in.readTag();
     }
 
-    private void field(Field field) throws IOException {
+    private void printField(Field field) throws IOException {
         if (WireFormat.getTagFieldNumber(tag) != field.number) {
             out.add(field.whenAbsent);
             return;
         }
         out.add(field.key);
         if (!field.isRepeated) {
-            value(field);
+            printValue(field);
             nextTag();
         } else if (field.descriptor.isMapField()) {
-            map(field);
+            printMap(field);
         } else {
-            list(field);
+            printList(field);
         }
         out.add(',');
     }
 
-    private void map(Field field) throws IOException {
+    private void printMap(Field field) throws IOException {
         List<Field> entry = fields(field.descriptor.getMessageType());
         out.add('{');
         for (; WireFormat.getTagFieldNumber(tag) == field.number; nextTag()) {
             in.readRawVarint32(); // the length is not needed, because an entry always has both fields
             nextTag();
-            value(entry.getFirst());
+            printValue(entry.getFirst());
             out.add(':');
             nextTag();
-            value(entry.getLast());
+            printValue(entry.getLast());
             out.add(',');
         }
         out.close('}');
     }
 
-    private void list(Field field) throws IOException {
+    private void printList(Field field) throws IOException {
         boolean isPacked = field.descriptor.isPacked();
         out.add('[');
         for (; WireFormat.getTagFieldNumber(tag) == field.number; nextTag()) {
             int packedEnd = isPacked ? in.readRawVarint32() + in.getTotalBytesRead() : 0;
             do {
-                value(field);
+                printValue(field);
                 out.add(',');
             } while (in.getTotalBytesRead() < packedEnd);
         }
         out.close(']');
     }
 
-    private void value(Field field) throws IOException {
+    private void printValue(Field field) throws IOException {
         switch (field.type) {
             case INT32 -> out.add(Integer.toString(in.readInt32()));
-            case INT64 -> out.quoted(Long.toString(in.readInt64()));
+            case INT64 -> out.addQuoted(Long.toString(in.readInt64()));
             case BOOL -> out.add(Boolean.toString(in.readBool()));
-            case DOUBLE -> decimal(in.readDouble());
-            case STRING -> string(in.readRawVarint32());
-            case BYTES -> out.quoted(Base64.getEncoder().encodeToString(in.readByteArray()));
-            case ENUM -> constant(field, in.readEnum());
-            case MESSAGE -> message(field.descriptor.getMessageType());
+            case DOUBLE -> printDouble(in.readDouble());
+            case STRING -> printString(in.readRawVarint32());
+            case BYTES -> out.addQuoted(Base64.getEncoder().encodeToString(in.readByteArray()));
+            case ENUM -> printEnum(field, in.readEnum());
+            case MESSAGE -> printMessage(field.descriptor.getMessageType());
             // JsonPrinterTest fails when the API starts to use one of these types.
             case FLOAT, UINT32, UINT64, SINT32, SINT64, FIXED32, FIXED64, SFIXED32, SFIXED64, GROUP ->
                 throw new IllegalArgumentException(field.descriptor + " has the unsupported type " + field.type);
         }
     }
 
-    private void decimal(double value) {
+    private void printDouble(double value) {
         if (Double.isFinite(value)) {
             out.add(Double.toString(value));
         } else {
-            out.quoted(Double.toString(value));
+            out.addQuoted(Double.toString(value));
         }
     }
 
-    private void string(int length) throws IOException {
+    private void printString(int length) throws IOException {
         int from = offset + in.getTotalBytesRead();
         in.skipRawBytes(length);
-        out.escaped(wire, from, from + length);
+        out.addEscaped(wire, from, from + length);
     }
 
-    private void constant(Field field, int number) {
+    private void printEnum(Field field, int number) {
         EnumValueDescriptor known = field.descriptor.getEnumType().findValueByNumber(number);
         if (known == null) {
             out.add(Integer.toString(number));
         } else {
-            out.quoted(known.getName());
+            out.addQuoted(known.getName());
         }
     }
 
-    private void message(Descriptor type) throws IOException {
+    private void printMessage(Descriptor type) throws IOException {
         int outer = in.pushLimit(in.readRawVarint32());
         switch (type.getFullName()) {
-            case "google.protobuf.Timestamp" -> timestamp();
-            case "google.protobuf.Duration" -> out.quoted(Durations.toString(Duration.parseFrom(in)));
-            case "google.protobuf.FieldMask" -> out.quoted(FieldMaskUtil.toJsonString(FieldMask.parseFrom(in)));
-            default -> object(type);
+            case "google.protobuf.Timestamp" -> printTimestamp();
+            case "google.protobuf.Duration" -> out.addQuoted(Durations.toString(Duration.parseFrom(in)));
+            case "google.protobuf.FieldMask" -> out.addQuoted(FieldMaskUtil.toJsonString(FieldMask.parseFrom(in)));
+            default -> printObject(type);
         }
         in.skipRawBytes(in.getBytesUntilLimit()); // unknown fields
         in.popLimit(outer);
     }
 
-    private void timestamp() throws IOException {
+    private void printTimestamp() throws IOException {
         nextTag();
-        out.time(integer(1), (int) integer(2));
+        out.addTime(readInteger(1), (int) readInteger(2));
     }
 
-    private long integer(int fieldNumber) throws IOException {
+    private long readInteger(int fieldNumber) throws IOException {
         if (WireFormat.getTagFieldNumber(tag) != fieldNumber) {
             return 0;
         }

@@ -6,22 +6,22 @@ import java.util.function.Supplier;
 /** A value that is computed once, on first use. Concurrent callers block until it is ready. Thread-safe. */
 final class LazyValue<T> implements Supplier<T> {
 
-    private final Supplier<T> make;
-    private volatile Optional<T> made = Optional.empty();
+    private final Supplier<T> factory;
+    private volatile Optional<T> value = Optional.empty();
 
-    LazyValue(Supplier<T> make) {
-        this.make = make;
+    LazyValue(Supplier<T> factory) {
+        this.factory = factory;
     }
 
     @Override
     public T get() {
-        Optional<T> known = made;
-        return known.isPresent() ? known.get() : first();
+        Optional<T> current = value;
+        return current.isPresent() ? current.get() : compute();
     }
 
-    private synchronized T first() {
-        T first = made.orElseGet(make);
-        made = Optional.of(first);
-        return first;
+    private synchronized T compute() {
+        T computed = value.orElseGet(factory);
+        value = Optional.of(computed);
+        return computed;
     }
 }

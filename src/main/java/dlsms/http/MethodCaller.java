@@ -2,8 +2,8 @@ package dlsms.http;
 
 import com.google.protobuf.Message;
 import dlsms.service.CallGuard;
-import dlsms.service.CallTerms;
 import dlsms.service.Problem;
+import dlsms.service.RequestOptions;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.IdentityCache;
 import io.vertx.core.Context;
@@ -25,7 +25,7 @@ public final class MethodCaller {
     private static final int CACHE_SIZE = 4;
 
     /** The services whose responses contain no personal data. */
-    private static final Set<String> IMPERSONAL = Set.of(
+    private static final Set<String> NON_PERSONAL_SERVICES = Set.of(
             "SeatService",
             "LibraryService",
             "OpeningHoursService",
@@ -34,26 +34,26 @@ public final class MethodCaller {
             "TermsService");
 
     private final DirectCalls calls;
-    private final Function<Message, Optional<EncodedMessage>> encodeRead;
-    private final Function<Message, Optional<EncodedMessage>> encodeWrite;
-    private final IdentityCache<Message, Optional<EncodedMessage>> answers;
-    private final IdentityCache<Message, StreamEvent> events;
+    private final Function<Message, Optional<ResponseBody>> encodeRead;
+    private final Function<Message, Optional<ResponseBody>> encodeWrite;
+    private final IdentityCache<Message, Optional<ResponseBody>> responseCache;
+    private final IdentityCache<Message, StreamEvent> eventCache;
 
     /** Creates a caller that encodes responses in protobuf's JSON format. */
     MethodCaller(DirectCalls calls) {
-        this(calls, always(new FieldCache()::encode), always(EncodedMessage::of), StreamEvent::of);
+        this(calls, asOptional(new FieldCache()::encode), asOptional(ResponseBody::of), StreamEvent::of);
     }
 
     private MethodCaller(
             DirectCalls calls,
-            Function<Message, Optional<EncodedMessage>> encodeRead,
-            Function<Message, Optional<EncodedMessage>> encodeWrite,
+            Function<Message, Optional<ResponseBody>> encodeRead,
+            Function<Message, Optional<ResponseBody>> encodeWrite,
             Function<Message, StreamEvent> event) {
         this.calls = calls;
         this.encodeRead = encodeRead;
         this.encodeWrite = encodeWrite;
-        this.answers = new IdentityCache<>(CACHE_SIZE, encodeRead);
-        this.events = new IdentityCache<>(CACHE_SIZE, event);
+        this.responseCache = new IdentityCache<>(CACHE_SIZE, encodeRead);
+        this.eventCache = new IdentityCache<>(CACHE_SIZE, event);
     }
 
     /**
@@ -63,25 +63,25 @@ public final class MethodCaller {
      * @param event encodes one event of a stream
      */
     public static MethodCaller of(DirectCalls calls, Function<Message, String> json, Function<Message, String> event) {
-        var encode = always(message -> EncodedMessage.of(json.apply(message)));
+        var encode = asOptional(message -> ResponseBody.of(json.apply(message)));
         return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(event.apply(message)));
     }
 
     /** Creates a caller for old clients. It has its own caches, because the same message has another encoding. */
     static MethodCaller of(DirectCalls calls, OldClients clients) {
-        Function<Message, Optional<EncodedMessage>> encode =
-                message -> clients.print(message).map(EncodedMessage::of);
+        Function<Message, Optional<ResponseBody>> encode =
+                message -> clients.print(message).map(ResponseBody::of);
         return new MethodCaller(
                 calls,
                 encode,
                 encode,
                 message -> clients.print(message)
                         .map(json -> StreamEvent.of(message, json))
-                        .orElse(StreamEvent.ALIVE));
+                        .orElse(StreamEvent.KEEPALIVE));
     }
 
     /** Adapts an encoding that can represent every message. */
-    private static Function<Message, Optional<EncodedMessage>> always(Function<Message, EncodedMessage> encode) {
+    private static Function<Message, Optional<ResponseBody>> asOptional(Function<Message, ResponseBody> encode) {
         return encode.andThen(Optional::of);
     }
 
@@ -98,46 +98,48 @@ public final class MethodCaller {
      *     the caller
      */
     public void call(HttpBinding binding, int status, RoutingContext context, Supplier<Message> request) {
-        Context thread = context.vertx().getOrCreateContext();
-        DirectCalls.Caller caller = caller(context, thread);
-        if (!binding.streams() && !binding.takesLong()) { // a late cookie could undo a sign-out
+        Context eventLoop = context.vertx().getOrCreateContext();
+        DirectCalls.Caller caller = caller(context, eventLoop);
+        if (!binding.isStreaming() && !binding.isLongRunning()) { // a late cookie could undo a sign-out
             SessionCookie.renew(context, token -> calls.renewedToken(binding.name(), token));
         }
         try {
-            if (binding.streams()) {
-                var stream = new StreamAnswer(context, thread, events);
-                stream.isOf(calls.begin(binding.name(), request, caller, stream));
+            if (binding.isStreaming()) {
+                var stream = new StreamingResponder(context, eventLoop, eventCache);
+                stream.attach(calls.start(binding.name(), request, caller, stream));
             } else {
                 var encode = binding.verb() == HttpMethod.GET ? encodeRead : encodeWrite;
-                var usual = new UnaryAnswer(context, thread, answers, encode, status, isImpersonal(binding.name()));
-                var answer = binding.isPadded()
-                        ? new SlowAnswer(context, thread, usual, encodeWrite, StreamAnswer.ALIVE_MILLIS)
-                        : usual;
-                DirectCalls.Call call = calls.begin(binding.name(), request, caller, answer);
-                context.response().closeHandler(gone -> call.cancel());
+                var unary = new UnaryResponder(
+                        context, eventLoop, responseCache, encode, status, isNonPersonal(binding.name()));
+                var answer = binding.allowsKeepalivePadding()
+                        ? new KeepaliveResponder(
+                                context, eventLoop, unary, encodeWrite, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
+                        : unary;
+                DirectCalls.Call call = calls.start(binding.name(), request, caller, answer);
+                context.response().closeHandler(closed -> call.cancel());
             }
         } catch (BadInputException e) {
-            Responses.problem(context, Problems.of(e));
+            Responses.sendProblem(context, ProblemJson.of(e));
         }
     }
 
-    private static boolean isImpersonal(String method) {
-        return IMPERSONAL.contains(method.substring(method.lastIndexOf('.') + 1, method.indexOf('/')));
+    private static boolean isNonPersonal(String method) {
+        return NON_PERSONAL_SERVICES.contains(method.substring(method.lastIndexOf('.') + 1, method.indexOf('/')));
     }
 
     /**
      * Calls a unary method for the sender of a request, without answering that request. Must be called on the event
      * loop, where one of the two consumers runs later.
      */
-    static void callInternally(
+    public static void callInternally(
             DirectCalls calls,
             String method,
             Message request,
             RoutingContext context,
             Consumer<Message> onResponse,
             Consumer<Problem> onProblem) {
-        Context thread = context.vertx().getOrCreateContext();
-        calls.begin(method, request, caller(context, thread), new DirectCalls.Answers() {
+        Context eventLoop = context.vertx().getOrCreateContext();
+        calls.start(method, request, caller(context, eventLoop), new DirectCalls.Responder() {
             @Override
             public boolean isReady() {
                 return true;
@@ -145,21 +147,21 @@ public final class MethodCaller {
 
             @Override
             public void send(Message response) {
-                thread.runOnContext(nothing -> onResponse.accept(response));
+                eventLoop.runOnContext(nothing -> onResponse.accept(response));
             }
 
             @Override
-            public void end(DirectCalls.End end) {
-                end.problem().ifPresent(problem -> thread.runOnContext(nothing -> onProblem.accept(problem)));
+            public void end(DirectCalls.Completion end) {
+                end.problem().ifPresent(problem -> eventLoop.runOnContext(nothing -> onProblem.accept(problem)));
             }
         });
     }
 
-    static DirectCalls.Caller caller(RoutingContext context, Context thread) {
+    static DirectCalls.Caller caller(RoutingContext context, Context eventLoop) {
         return new DirectCalls.Caller(
-                RemoteAddress.address(context.request()),
+                RemoteAddress.of(context.request()),
                 key -> metadata(context, key),
-                task -> thread.runOnContext(nothing -> task.run()));
+                task -> eventLoop.runOnContext(nothing -> task.run()));
     }
 
     /** Returns the value of the HTTP header that corresponds to a gRPC metadata key. */
@@ -169,7 +171,7 @@ public final class MethodCaller {
             case CallGuard.AUTHORIZATION ->
                 Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
                         .or(() -> SessionCookie.token(request).map(token -> "Bearer " + token));
-            case CallTerms.REQUEST_ID ->
+            case RequestOptions.REQUEST_ID ->
                 Optional.ofNullable(request.getHeader(IDEMPOTENCY_KEY))
                         .or(() -> Optional.ofNullable(request.getHeader(key)));
             default -> Optional.ofNullable(request.getHeader(key));

@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.value.TypedText;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.ListBookingRulesResponse;
 import io.vertx.core.http.HttpHeaders;
@@ -34,7 +34,7 @@ public final class OldClients {
     private static final List<String> RELEASES = List.of("0.3", "0.4");
 
     /** Errors have the same schema in both releases. */
-    private static final OldClients ERRORS = of(RELEASES.getLast());
+    private static final OldClients ERROR_SCHEMAS = of(RELEASES.getLast());
 
     private final Supplier<Map<String, Map<String, Field>>> schemas;
     private final LongAdder calls = new LongAdder();
@@ -73,7 +73,7 @@ public final class OldClients {
     }
 
     public static OldClients of(String release) {
-        return new OldClients(() -> pinned(release));
+        return new OldClients(() -> readPinnedSchemas(release));
     }
 
     /** Returns the release, or throws an {@link IllegalArgumentException} if its schemas are not pinned. */
@@ -85,7 +85,7 @@ public final class OldClients {
         return release;
     }
 
-    static String pinned(String release) {
+    static String readPinnedSchemas(String release) {
         try (InputStream file = OldClients.class.getResourceAsStream("schemas-" + release + ".txt")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -93,7 +93,7 @@ public final class OldClients {
         }
     }
 
-    static boolean sent(HttpServerRequest request) {
+    static boolean isSenderOf(HttpServerRequest request) {
         return USER_AGENT.equals(request.getHeader(HttpHeaders.USER_AGENT));
     }
 
@@ -107,8 +107,8 @@ public final class OldClients {
     }
 
     /** Returns the JSON of an error as the sender of the request can read it. */
-    static String problem(HttpServerRequest request, String json) {
-        return sent(request) ? ERRORS.restrict("Problem", json).orElse(json) : json;
+    static String restrictProblem(HttpServerRequest request, String json) {
+        return isSenderOf(request) ? ERROR_SCHEMAS.restrict("Problem", json).orElse(json) : json;
     }
 
     /**
@@ -135,43 +135,46 @@ public final class OldClients {
 
     /** Returns the JSON of a message, or empty if the pinned schemas can't represent it. */
     Optional<String> print(Message message) {
-        String json = EncodedMessage.of(message).plain().toString();
+        String json = ResponseBody.of(message).plain().toString();
         return restrict(OpenApiSchemas.name(message.getDescriptorForType()), json);
     }
 
     Optional<String> restrict(String schema, String json) {
         return schemas.get().containsKey(schema)
-                ? object(schema, JsonParser.parseString(json).getAsJsonObject()).map(JsonElement::toString)
+                ? restrictObject(schema, JsonParser.parseString(json).getAsJsonObject())
+                        .map(JsonElement::toString)
                 : Optional.of(json); // the response of a method that the release did not have
     }
 
     // No known value can stand in for an unknown one: a seat in a new state is neither free nor reserved. So the value
     // is omitted, and with it each enclosing object that requires it.
-    private Optional<JsonElement> object(String schema, JsonObject object) {
+    private Optional<JsonElement> restrictObject(String schema, JsonObject object) {
         Map<String, Field> fields = schemas.get().get(schema);
         var known = new JsonObject();
         object.asMap()
                 .forEach((name, value) -> Optional.ofNullable(fields.get(name))
-                        .flatMap(field -> field.isMap() ? map(field, value.getAsJsonObject()) : value(field, value))
+                        .flatMap(field -> field.isMap()
+                                ? restrictMap(field, value.getAsJsonObject())
+                                : restrictValue(field, value))
                         .ifPresent(kept -> known.add(name, kept)));
         boolean isComplete = fields.values().stream().allMatch(field -> !field.isRequired() || known.has(field.name()));
         return isComplete ? Optional.of(known) : Optional.empty();
     }
 
-    private Optional<JsonElement> map(Field field, JsonObject map) {
+    private Optional<JsonElement> restrictMap(Field field, JsonObject map) {
         var known = new JsonObject();
-        map.asMap().forEach((key, value) -> value(field, value).ifPresent(kept -> known.add(key, kept)));
+        map.asMap().forEach((key, value) -> restrictValue(field, value).ifPresent(kept -> known.add(key, kept)));
         return Optional.of(known);
     }
 
-    private Optional<JsonElement> value(Field field, JsonElement value) {
+    private Optional<JsonElement> restrictValue(Field field, JsonElement value) {
         if (value instanceof JsonArray list) {
             var known = new JsonArray();
-            list.forEach(element -> value(field, element).ifPresent(known::add));
+            list.forEach(element -> restrictValue(field, element).ifPresent(known::add));
             return Optional.of(known);
         }
         if (!field.schema().isEmpty()) {
-            return object(field.schema(), value.getAsJsonObject());
+            return restrictObject(field.schema(), value.getAsJsonObject());
         }
         boolean isKnown = field.values().isEmpty() || field.values().contains(value.getAsString());
         return isKnown ? Optional.of(value) : Optional.empty();

@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import dlsms.http.OpenApiSchemas.Use;
+import dlsms.http.OpenApiSchemas.Usage;
 import dlsms.wire.v1.MethodRule;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -22,8 +22,8 @@ final class OpenApi {
     private static final String JSON = "application/json";
 
     private final ApiComments comments = ApiComments.read();
-    private final List<HttpBinding> methods = HttpBinding.all();
-    private final OpenApiSchemas schemas = new OpenApiSchemas(comments, methods);
+    private final List<HttpBinding> bindings = HttpBinding.all();
+    private final OpenApiSchemas schemas = new OpenApiSchemas(comments, bindings);
 
     private OpenApi() {}
 
@@ -45,7 +45,7 @@ final class OpenApi {
         var tags = new JsonArray();
         var paths = new JsonObject();
         Set<String> services = new TreeSet<>();
-        for (HttpBinding binding : methods) {
+        for (HttpBinding binding : bindings) {
             var service = binding.method().getService();
             if (services.add(service.getName())) {
                 tags.add(object("name", service.getName(), "description", comments.of(service.getFullName())));
@@ -79,7 +79,7 @@ final class OpenApi {
         JsonObject operation = object("operationId", method.getName());
         operation.addProperty("summary", comment.replaceAll("(?<=[.]) .*", ""));
         operation.addProperty("description", comment);
-        operation.add("tags", texts(List.of(method.getService().getName())));
+        operation.add("tags", stringArray(List.of(method.getService().getName())));
         operation.add("security", security(binding.rule()));
         operation.add("parameters", parameters(binding));
         if (!binding.body().isEmpty()) {
@@ -97,9 +97,9 @@ final class OpenApi {
         var security = new JsonArray();
         if (rule.getCallers() != MethodRule.Callers.ANYBODY) {
             for (String scheme : List.of("token", "cookie")) {
-                var one = new JsonObject();
-                one.add(scheme, new JsonArray());
-                security.add(one);
+                var requirement = new JsonObject();
+                requirement.add(scheme, new JsonArray());
+                security.add(requirement);
             }
         }
         return security;
@@ -113,8 +113,8 @@ final class OpenApi {
             if (isPath || !binding.body().equals("*") && !binding.body().equals(field.getName())) {
                 JsonObject parameter = object("name", field.getName(), "in", isPath ? "path" : "query");
                 parameter.addProperty("description", comments.of(field.getFullName()));
-                parameter.addProperty("required", isPath || OpenApiSchemas.isRequired(field, use(binding)));
-                parameter.add("schema", schemas.of(field, use(binding)));
+                parameter.addProperty("required", isPath || OpenApiSchemas.isRequired(field, usageOf(binding)));
+                parameter.add("schema", schemas.of(field, usageOf(binding)));
                 parameters.add(parameter);
             }
         }
@@ -124,7 +124,7 @@ final class OpenApi {
                     "Up to 64 characters of your choice, new for each action, best a UUID. Where the same request comes"
                             + " again with it, nothing is done twice: the answer is the first one."));
         }
-        if (binding.resumesAfter().isPresent()) {
+        if (binding.resumeField().isPresent()) {
             parameters.add(header(ApiRoutes.LAST_EVENT_ID, "The id of the last event, to go on after it."));
         }
         return parameters;
@@ -137,15 +137,15 @@ final class OpenApi {
         return header;
     }
 
-    private static Use use(HttpBinding binding) {
-        return binding.verb() == HttpMethod.PATCH ? Use.CHANGE : Use.REQUEST;
+    private static Usage usageOf(HttpBinding binding) {
+        return binding.verb() == HttpMethod.PATCH ? Usage.CHANGE : Usage.REQUEST;
     }
 
     private JsonObject body(HttpBinding binding) {
         var input = binding.method().getInputType();
         return binding.body().equals("*")
-                ? schemas.inline(input, use(binding), binding.pathFields())
-                : schemas.of(input.findFieldByName(binding.body()), use(binding));
+                ? schemas.inline(input, usageOf(binding), binding.pathFields())
+                : schemas.of(input.findFieldByName(binding.body()), usageOf(binding));
     }
 
     private JsonObject responses(HttpBinding binding) {
@@ -160,8 +160,8 @@ final class OpenApi {
     private JsonObject content(HttpBinding binding) {
         if (binding.rule().getFilesCount() == 0) {
             return content(
-                    binding.streams() ? "text/event-stream" : JSON,
-                    schemas.reference(binding.method().getOutputType(), Use.ANSWER));
+                    binding.isStreaming() ? "text/event-stream" : JSON,
+                    schemas.reference(binding.method().getOutputType(), Usage.ANSWER));
         }
         var content = new JsonObject();
         for (String type : binding.rule().getFilesList()) {
@@ -182,7 +182,7 @@ final class OpenApi {
         return content;
     }
 
-    static JsonArray texts(List<String> texts) {
+    static JsonArray stringArray(List<String> texts) {
         return array(texts.stream().map(JsonPrimitive::new).toList());
     }
 

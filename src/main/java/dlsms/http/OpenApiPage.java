@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
  */
 final class OpenApiPage {
 
-    private Optional<CompletableFuture<EncodedMessage>> document = Optional.empty();
+    private Optional<CompletableFuture<ResponseBody>> document = Optional.empty();
 
-    void show(RoutingContext context) {
-        Context thread = context.vertx().getOrCreateContext();
+    void handle(RoutingContext context) {
+        Context eventLoop = context.vertx().getOrCreateContext();
         document()
-                .whenComplete((made, error) -> thread.runOnContext(nothing -> {
+                .whenComplete((generated, error) -> eventLoop.runOnContext(nothing -> {
                     if (error == null) {
-                        Responses.cacheable(context, "application/json", made, "no-cache");
+                        Responses.sendCacheable(context, "application/json", generated, "no-cache");
                     } else {
                         context.fail(error);
                     }
@@ -27,10 +27,10 @@ final class OpenApiPage {
     }
 
     /** Returns the document, generating it on the first call. */
-    private synchronized CompletableFuture<EncodedMessage> document() {
-        CompletableFuture<EncodedMessage> made = document.orElseGet(() -> CompletableFuture.supplyAsync(
-                () -> EncodedMessage.of(OpenApi.text()).prepared(), Threads.perTask("openapi")));
-        document = Optional.of(made);
-        return made;
+    private synchronized CompletableFuture<ResponseBody> document() {
+        CompletableFuture<ResponseBody> generated = document.orElseGet(() -> CompletableFuture.supplyAsync(
+                () -> ResponseBody.of(OpenApi.text()).precompute(), Threads.perTask("openapi")));
+        document = Optional.of(generated);
+        return generated;
     }
 }

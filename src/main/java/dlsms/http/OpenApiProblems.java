@@ -30,7 +30,9 @@ enum OpenApiProblems {
 
     private JsonObject response() {
         JsonObject response = OpenApi.object("description", description + " `reason` says why.");
-        response.add("content", OpenApi.content(Problems.CONTENT_TYPE, OpenApi.object("$ref", OpenApiSchemas.PROBLEM)));
+        response.add(
+                "content",
+                OpenApi.content(ProblemJson.CONTENT_TYPE, OpenApi.object("$ref", OpenApiSchemas.PROBLEM_REF)));
         return response;
     }
 

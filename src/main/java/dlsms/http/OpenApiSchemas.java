@@ -24,10 +24,10 @@ final class OpenApiSchemas {
     private static final String REF_PREFIX = "#/components/schemas/";
 
     /** The reference to the error response schema. */
-    static final String PROBLEM = REF_PREFIX + "Problem";
+    static final String PROBLEM_REF = REF_PREFIX + "Problem";
 
     /** The contexts in which a message is used, each with its schema name suffix. */
-    enum Use {
+    enum Usage {
         ANSWER(""),
         REQUEST("Input"),
         /** A partial update, in which no field is required. */
@@ -35,30 +35,30 @@ final class OpenApiSchemas {
 
         private final String suffix;
 
-        Use(String suffix) {
+        Usage(String suffix) {
             this.suffix = suffix;
         }
     }
 
-    private record Schema(Descriptor message, Use use) {}
+    private record Schema(Descriptor message, Usage usage) {}
 
     private final ApiComments comments;
-    private final JsonObject done = new JsonObject();
-    private final Set<Descriptor> answers = new HashSet<>();
-    private final Set<String> known = new TreeSet<>();
+    private final JsonObject generated = new JsonObject();
+    private final Set<Descriptor> responseTypes = new HashSet<>();
+    private final Set<String> referencedNames = new TreeSet<>();
     private final Queue<Schema> pending = new ArrayDeque<>();
 
     /** @param methods the API methods; the schemas of their response messages get no suffix */
     OpenApiSchemas(ApiComments comments, List<HttpBinding> methods) {
         this.comments = comments;
-        methods.forEach(binding -> addAnswer(binding.method().getOutputType()));
+        methods.forEach(binding -> addResponseType(binding.method().getOutputType()));
     }
 
-    private void addAnswer(Descriptor message) {
-        if (answers.add(message)) {
+    private void addResponseType(Descriptor message) {
+        if (responseTypes.add(message)) {
             message.getFields().stream()
                     .filter(field -> field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
-                    .forEach(field -> addAnswer(field.getMessageType()));
+                    .forEach(field -> addResponseType(field.getMessageType()));
         }
     }
 
@@ -66,22 +66,22 @@ final class OpenApiSchemas {
     JsonObject all() {
         while (!pending.isEmpty()) {
             Schema next = pending.remove();
-            done.add(name(next.message(), next.use()), inline(next.message(), next.use(), List.of()));
+            generated.add(name(next.message(), next.usage()), inline(next.message(), next.usage(), List.of()));
         }
-        done.add("Problem", problem());
-        return done;
+        generated.add("Problem", problemSchema());
+        return generated;
     }
 
-    JsonObject reference(Descriptor message, Use use) {
-        String name = name(message, use);
-        if (known.add(name)) {
-            pending.add(new Schema(message, use));
+    JsonObject reference(Descriptor message, Usage usage) {
+        String name = name(message, usage);
+        if (referencedNames.add(name)) {
+            pending.add(new Schema(message, usage));
         }
         return OpenApi.object("$ref", REF_PREFIX + name);
     }
 
-    private String name(Descriptor message, Use use) {
-        return answers.contains(message) ? name(message) + use.suffix : name(message);
+    private String name(Descriptor message, Usage usage) {
+        return responseTypes.contains(message) ? name(message) + usage.suffix : name(message);
     }
 
     /** Returns a message's schema name in responses. That of a nested message includes the enclosing message's name. */
@@ -91,8 +91,8 @@ final class OpenApiSchemas {
                 .replace('.', '_');
     }
 
-    /** @param without the fields to omit, because they are passed in the path */
-    JsonObject inline(Descriptor message, Use use, List<String> without) {
+    /** @param omittedFields the fields to omit, because they are passed in the path */
+    JsonObject inline(Descriptor message, Usage usage, List<String> omittedFields) {
         JsonObject schema = OpenApi.object("type", "object");
         String comment = comments.of(message.getFullName());
         if (!comment.isEmpty()) {
@@ -101,11 +101,11 @@ final class OpenApiSchemas {
         var properties = new JsonObject();
         var required = new JsonArray();
         for (FieldDescriptor field : message.getFields()) {
-            if (!without.contains(field.getName())) {
-                JsonObject property = of(field, use);
+            if (!omittedFields.contains(field.getName())) {
+                JsonObject property = of(field, usage);
                 property.addProperty("description", comments.of(field.getFullName()));
                 properties.add(field.getName(), property);
-                if (isRequired(field, use)) {
+                if (isRequired(field, usage)) {
                     required.add(field.getName());
                 }
             }
@@ -114,44 +114,44 @@ final class OpenApiSchemas {
         if (!required.isEmpty()) {
             schema.add("required", required);
         }
-        if (use == Use.ANSWER) {
-            allowLaterFields(schema);
+        if (usage == Usage.ANSWER) {
+            allowUnknownFields(schema);
         }
         return schema;
     }
 
     // This is the default of JSON Schema, but openapi-generator's clients refuse unknown fields unless it is explicit.
-    private static void allowLaterFields(JsonObject schema) {
+    private static void allowUnknownFields(JsonObject schema) {
         schema.addProperty("additionalProperties", true);
     }
 
     /** Returns whether the field is mandatory in a request, or always present in a response. */
-    static boolean isRequired(FieldDescriptor field, Use use) {
+    static boolean isRequired(FieldDescriptor field, Usage usage) {
         boolean isMarked = field.getOptions()
                 .getExtension(FieldBehaviorProto.fieldBehavior)
                 .contains(FieldBehavior.REQUIRED);
-        return switch (use) {
+        return switch (usage) {
             case ANSWER -> isMarked || !field.hasPresence();
             case REQUEST -> isMarked;
             case CHANGE -> false;
         };
     }
 
-    JsonObject of(FieldDescriptor field, Use use) {
+    JsonObject of(FieldDescriptor field, Usage usage) {
         if (field.isMapField()) {
             JsonObject map = OpenApi.object("type", "object");
-            map.add("additionalProperties", single(field.getMessageType().findFieldByName("value"), use));
+            map.add("additionalProperties", elementSchema(field.getMessageType().findFieldByName("value"), usage));
             return map;
         }
         if (field.isRepeated()) {
             JsonObject list = OpenApi.object("type", "array");
-            list.add("items", single(field, use));
+            list.add("items", elementSchema(field, usage));
             return list;
         }
-        return single(field, use);
+        return elementSchema(field, usage);
     }
 
-    private JsonObject single(FieldDescriptor field, Use use) {
+    private JsonObject elementSchema(FieldDescriptor field, Usage usage) {
         return switch (field.getJavaType()) {
             case INT -> OpenApi.object("type", "integer", "format", "int32");
             // A string, because JavaScript numbers can't represent all 64-bit integers.
@@ -160,17 +160,17 @@ final class OpenApiSchemas {
             case BOOLEAN -> OpenApi.object("type", "boolean");
             case STRING -> OpenApi.object("type", "string");
             case BYTE_STRING -> OpenApi.object("type", "string", "format", "byte");
-            case ENUM -> values(field.getEnumType());
+            case ENUM -> enumSchema(field.getEnumType());
             case MESSAGE ->
                 switch (field.getMessageType().getFullName()) {
                     case "google.protobuf.Timestamp" -> OpenApi.object("type", "string", "format", "date-time");
                     case "google.protobuf.Duration", "google.protobuf.FieldMask" -> OpenApi.object("type", "string");
-                    default -> reference(field.getMessageType(), use);
+                    default -> reference(field.getMessageType(), usage);
                 };
         };
     }
 
-    private JsonObject values(EnumDescriptor type) {
+    private JsonObject enumSchema(EnumDescriptor type) {
         JsonObject schema = OpenApi.object("type", "string");
         var names = new JsonArray();
         type.getValues().stream().filter(value -> value.getNumber() != 0).forEach(value -> names.add(value.getName()));
@@ -184,7 +184,7 @@ final class OpenApiSchemas {
         return schema;
     }
 
-    private static JsonObject problem() {
+    private static JsonObject problemSchema() {
         JsonObject schema = OpenApi.object("type", "object", "description", "Why something was not done (RFC 9457).");
         var properties = new JsonObject();
         properties.add("title", OpenApi.object("type", "string", "description", "The status in words."));
@@ -198,8 +198,8 @@ final class OpenApiSchemas {
                 "retry_after_ms",
                 OpenApi.object("type", "integer", "description", "After how many milliseconds to try again."));
         schema.add("properties", properties);
-        schema.add("required", OpenApi.texts(List.of("title", "status", "detail", "reason")));
-        allowLaterFields(schema);
+        schema.add("required", OpenApi.stringArray(List.of("title", "status", "detail", "reason")));
+        allowUnknownFields(schema);
         return schema;
     }
 }

@@ -24,10 +24,10 @@ final class PageBundles {
 
     private static final String PREFIX = "/static/";
     private static final int VERSION_CHARS = 16;
-    static final String FOR_EVER = "public, max-age=31536000, immutable";
+    static final String CACHE_FOREVER = "public, max-age=31536000, immutable";
     private static final String MANIFEST = "manifest";
 
-    private static final Pattern TEXTS =
+    private static final Pattern TEXTS_PATH =
             Pattern.compile("([0-9a-f]+)/([a-z]+)/([A-Za-z0-9,-]{2,250})\\.(?:js|webmanifest)");
 
     /** The files that {@code src/main/bundle} writes. */
@@ -55,19 +55,19 @@ final class PageBundles {
 
     /** Defers reading the files until the first use. */
     private static final class Build {
-        static final Map<String, EncodedMessage> CONTENTS = new TreeMap<>();
-        static final String ADDRESS;
+        static final Map<String, ResponseBody> CONTENTS = new TreeMap<>();
+        static final String PATH;
 
         static {
-            FILES.forEach(name -> CONTENTS.put(name, EncodedMessage.of(StaticPages.resource("bundles/" + name))));
-            var all = new StringBuilder(StaticPages.resource("pages/manifest.webmanifest"));
-            CONTENTS.values().forEach(content -> all.append(content.tag()));
+            FILES.forEach(name -> CONTENTS.put(name, ResponseBody.of(StaticPages.readResource("bundles/" + name))));
+            var all = new StringBuilder(StaticPages.readResource("pages/manifest.webmanifest"));
+            CONTENTS.values().forEach(content -> all.append(content.etag()));
             all.append(new TreeMap<>(GROUPS));
             Translations.bundled()
                     .names()
                     .keySet()
-                    .forEach(tag -> all.append(StaticPages.resource("languages/" + tag + ".json")));
-            ADDRESS = PREFIX + version(all.toString());
+                    .forEach(tag -> all.append(StaticPages.readResource("languages/" + tag + ".json")));
+            PATH = PREFIX + version(all.toString());
         }
     }
 
@@ -85,29 +85,28 @@ final class PageBundles {
         return Sha256.hex(content).substring(0, VERSION_CHARS);
     }
 
-    static String filesAddress() {
-        return Build.ADDRESS;
+    static String filesPath() {
+        return Build.PATH;
     }
 
-    static String textsAddress(Translations current) {
-        return Build.ADDRESS + "/" + textsVersion(current);
+    static String textsPath(Translations current) {
+        return Build.PATH + "/" + textsVersion(current);
     }
 
     private static String textsVersion(Translations current) {
-        return current.ownTextsHash().substring(0, VERSION_CHARS);
+        return current.customTextsHash().substring(0, VERSION_CHARS);
     }
 
     void addTo(Router router) {
-        router.route().order(StaticPages.ORDER).handler(this::handle);
+        router.route().order(StaticPages.ROUTE_ORDER).handler(this::handle);
     }
 
     private void handle(RoutingContext context) {
         String path = context.request().path();
         if (!path.startsWith(PREFIX)
-                || !StaticPages.READING.contains(context.request().method())) {
+                || !StaticPages.READ_METHODS.contains(context.request().method())) {
             context.next();
-        } else if (!path.startsWith(Build.ADDRESS + "/")
-                || !send(context, path.substring(Build.ADDRESS.length() + 1))) {
+        } else if (!path.startsWith(Build.PATH + "/") || !send(context, path.substring(Build.PATH.length() + 1))) {
             // During an upgrade another node may have this version, and nginx asks it next.
             context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             context.fail(404);
@@ -116,27 +115,27 @@ final class PageBundles {
 
     /** Returns false if there is no such file. */
     private boolean send(RoutingContext context, String name) {
-        EncodedMessage file = Build.CONTENTS.get(name);
+        ResponseBody file = Build.CONTENTS.get(name);
         if (file != null) {
-            Responses.cacheable(context, StaticPages.type(name), file, FOR_EVER);
+            Responses.sendCacheable(context, StaticPages.contentType(name), file, CACHE_FOREVER);
             return true;
         }
-        Matcher parts = TEXTS.matcher(name);
+        Matcher parts = TEXTS_PATH.matcher(name);
         if (!parts.matches()) {
             return false;
         }
         Translations current = translations.get();
-        Optional<EncodedMessage> content =
+        Optional<ResponseBody> content =
                 translated(current, parts.group(2), parts.group(3).split(","));
         // If staff have changed texts since the address was made, send the current ones, but don't let them be cached.
-        String caching = parts.group(1).equals(textsVersion(current)) ? FOR_EVER : "no-cache";
-        content.ifPresent(found -> Responses.cacheable(context, StaticPages.type(name), found, caching));
+        String caching = parts.group(1).equals(textsVersion(current)) ? CACHE_FOREVER : "no-cache";
+        content.ifPresent(found -> Responses.sendCacheable(context, StaticPages.contentType(name), found, caching));
         return content.isPresent();
     }
 
-    private Optional<EncodedMessage> translated(Translations current, String group, String[] preferred) {
+    private Optional<ResponseBody> translated(Translations current, String group, String[] preferred) {
         return group.equals(MANIFEST)
-                ? Optional.of(templates.filled(current, preferred, "/manifest.webmanifest"))
+                ? Optional.of(templates.render(current, preferred, "/manifest.webmanifest"))
                 : Optional.ofNullable(GROUPS.get(group)).map(sections -> texts.sections(current, preferred, sections));
     }
 }

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /** Fills in the texts of HTML files and the web manifest. */
 final class PageTemplates {
 
-    private static final Pattern REFERENCE = Pattern.compile("\\{\\{([a-z]+:[\\w.-]+)}}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z]+:[\\w.-]+)}}");
     private static final int HEADER_CHARS_MAX = 250;
 
-    private static final String NOT_STARTED =
+    private static final String NOT_STARTED_HTML =
             "<p class=\"not-started\" hidden>{{app:not-started}} <button>{{app:reload}}</button></p><script>"
                     + StaticPages.INLINE_SCRIPT + "</script>";
 
@@ -29,12 +29,12 @@ final class PageTemplates {
     }
 
     /** Returns a file in the browser's language, with references such as {@code {{app:name}}} replaced. */
-    EncodedMessage filled(RoutingContext context, String file) {
-        return filled(translations.get(), preferred(context), file);
+    ResponseBody render(RoutingContext context, String file) {
+        return render(translations.get(), preferredLanguages(context), file);
     }
 
     /** Returns the tags of the browser's languages. */
-    static String[] preferred(RoutingContext context) {
+    static String[] preferredLanguages(RoutingContext context) {
         String header = Optional.ofNullable(context.request().getHeader("Accept-Language"))
                 .orElse("");
         // Browsers list the languages in order of preference, so the weights are not needed.
@@ -44,21 +44,21 @@ final class PageTemplates {
                 .toArray(String[]::new);
     }
 
-    EncodedMessage filled(Translations current, String[] preferred, String file) {
+    ResponseBody render(Translations current, String[] preferred, String file) {
         Language language = current.choose(preferred);
         return responses.get(current, language.tag() + file, () -> fill(file, current, language));
     }
 
     private static String fill(String file, Translations current, Language language) {
-        String template = StaticPages.resource("pages" + file).replace("{{page:not-started}}", NOT_STARTED);
-        return REFERENCE.matcher(template).replaceAll(found -> {
+        String template = StaticPages.readResource("pages" + file).replace("{{page:not-started}}", NOT_STARTED_HTML);
+        return PLACEHOLDER.matcher(template).replaceAll(found -> {
             String text = switch (found.group(1)) {
                 case "language:tag" -> language.tag();
-                case "page:files" -> PageBundles.filesAddress();
-                case "page:texts" -> PageBundles.textsAddress(current);
-                default -> language.texts().get(found.group(1)).general();
+                case "page:files" -> PageBundles.filesPath();
+                case "page:texts" -> PageBundles.textsPath(current);
+                default -> language.texts().get(found.group(1)).defaultForm();
             };
-            return Matcher.quoteReplacement(file.endsWith(".html") ? Html.escaped(text) : jsonEscaped(text));
+            return Matcher.quoteReplacement(file.endsWith(".html") ? Html.escape(text) : jsonEscaped(text));
         });
     }
 

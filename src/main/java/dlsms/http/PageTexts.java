@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Serves a section of a language as a script module, at {@code /texts/PREFERRED-LANGUAGES/SECTION.js}. */
 final class PageTexts {
 
-    private static final Pattern PATH = Pattern.compile("/texts/([A-Za-z0-9,-]{2,250})/([a-z]+)\\.js");
+    private static final Pattern PATH_PATTERN = Pattern.compile("/texts/([A-Za-z0-9,-]{2,250})/([a-z]+)\\.js");
     private static final Gson JSON = new GsonBuilder().disableHtmlEscaping().create();
 
     private record Section(
@@ -35,12 +35,13 @@ final class PageTexts {
     }
 
     void addTo(Router router) {
-        router.route().order(StaticPages.ORDER).handler(this::handle);
+        router.route().order(StaticPages.ROUTE_ORDER).handler(this::handle);
     }
 
     private void handle(RoutingContext context) {
-        Matcher path = PATH.matcher(context.request().path());
-        if (!path.matches() || !StaticPages.READING.contains(context.request().method())) {
+        Matcher path = PATH_PATTERN.matcher(context.request().path());
+        if (!path.matches()
+                || !StaticPages.READ_METHODS.contains(context.request().method())) {
             context.next();
             return;
         }
@@ -52,13 +53,13 @@ final class PageTexts {
             return;
         }
         context.response().putHeader("Access-Control-Allow-Origin", "*"); // for the widget on the library's website
-        EncodedMessage module = responses.get(
+        ResponseBody module = responses.get(
                 current, language.tag() + "/" + section, () -> module(section(current, language, section)));
-        Responses.cacheable(context, "text/javascript; charset=utf-8", module, "no-cache");
+        Responses.sendCacheable(context, "text/javascript; charset=utf-8", module, "no-cache");
     }
 
     /** Returns a module that exports several sections by name. */
-    EncodedMessage sections(Translations current, String[] preferred, List<String> names) {
+    ResponseBody sections(Translations current, String[] preferred, List<String> names) {
         Language language = current.choose(preferred);
         return responses.get(current, language.tag() + names, () -> {
             var sections = new TreeMap<String, Section>();
@@ -71,9 +72,9 @@ final class PageTexts {
         return new Section(
                 language.tag(),
                 language.direction(),
-                language.formats().toLanguageTag(),
+                language.formatLocale().toLanguageTag(),
                 current.names(),
-                language.englishPlurals(name),
+                language.englishPluralKeys(name),
                 language.section(name));
     }
 

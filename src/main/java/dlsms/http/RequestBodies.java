@@ -39,21 +39,21 @@ final class RequestBodies {
     static final int UPLOAD_BYTES_MAX = 45 << 20;
 
     /** The time limit for receiving a spreadsheet. It allows for the largest one at 1 Mbit/s. */
-    private static final long UPLOAD_MILLIS_MAX = 600_000;
+    private static final long UPLOAD_TIMEOUT_MILLIS = 600_000;
 
     private static final String BODY_KEY = "body";
     private static final String FILE_KEY = "file";
-    private static final Set<String> PLAIN = Set.of("", "identity");
-    private static final Set<String> GZIP = Set.of("gzip", "x-gzip");
+    private static final Set<String> IDENTITY_ENCODINGS = Set.of("", "identity");
+    private static final Set<String> GZIP_ENCODINGS = Set.of("gzip", "x-gzip");
 
     private final Gate gate;
     private final DirectCalls calls;
-    private final Map<String, String> uploads = new HashMap<>(); // method names by path
+    private final Map<String, String> uploadMethodsByPath = new HashMap<>(); // method names by path
 
     RequestBodies(Gate gate, DirectCalls calls, List<Route> routes) {
         routes.stream().map(Route::binding).filter(HttpBinding::isUpload).forEach(binding -> {
-            uploads.put(binding.path(), binding.name());
-            uploads.put(binding.path() + "/", binding.name());
+            uploadMethodsByPath.put(binding.path(), binding.name());
+            uploadMethodsByPath.put(binding.path() + "/", binding.name());
         });
         this.calls = calls;
         this.gate = gate;
@@ -86,38 +86,38 @@ final class RequestBodies {
     void read(RoutingContext context) {
         HttpServerRequest request = context.request();
         String path = context.normalizedPath();
-        Optional<String> upload =
-                request.method() == HttpMethod.POST ? Optional.ofNullable(uploads.get(path)) : Optional.empty();
-        limitTime(context, upload.isPresent() ? UPLOAD_MILLIS_MAX : HttpPort.REQUEST_MILLIS_MAX);
+        Optional<String> upload = request.method() == HttpMethod.POST
+                ? Optional.ofNullable(uploadMethodsByPath.get(path))
+                : Optional.empty();
+        setTimeout(context, upload.isPresent() ? UPLOAD_TIMEOUT_MILLIS : HttpPort.REQUEST_TIMEOUT_MILLIS);
         if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
             context.next();
             return;
         }
         String encoding = encoding(request);
-        if (!PLAIN.contains(encoding) && !GZIP.contains(encoding)) {
+        if (!IDENTITY_ENCODINGS.contains(encoding) && !GZIP_ENCODINGS.contains(encoding)) {
             context.response().putHeader(HttpHeaderNames.ACCEPT_ENCODING, "gzip, identity");
             String text = "The body has Content-Encoding: " + encoding + ", and only gzip is understood";
-            Responses.problem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
+            Responses.sendProblem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
             return;
         }
-        Context thread = context.vertx().getOrCreateContext();
+        Context eventLoop = context.vertx().getOrCreateContext();
         Optional<Problem> refusal =
-                upload.flatMap(method -> calls.refusal(method, MethodCaller.caller(context, thread)));
+                upload.flatMap(method -> calls.checkAccess(method, MethodCaller.caller(context, eventLoop)));
         if (refusal.isPresent()) {
-            Responses.problem(context, refusal.get());
+            Responses.sendProblem(context, refusal.get());
             return;
         }
         Permit permit = upload.isPresent()
-                ? gate.permits().upload()
-                : gate.read(
-                        RemoteAddress.address(request),
-                        Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
-        context.addEndHandler(over -> permit.giveBack());
-        new Reading(context, thread, permit, upload.isPresent()).begin();
+                ? gate.permits().acquireUpload()
+                : gate.acquireRead(
+                        RemoteAddress.of(request), Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
+        context.addEndHandler(ended -> permit.release());
+        new BodyReader(context, eventLoop, permit, upload.isPresent()).begin();
     }
 
     /** Limits how long an incomplete request can occupy a connection. */
-    private static void limitTime(RoutingContext context, long millis) {
+    private static void setTimeout(RoutingContext context, long millis) {
         HttpServerRequest request = context.request();
         boolean mayHaveBody = request.version() == HttpVersion.HTTP_2
                 || request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)
@@ -128,7 +128,7 @@ final class RequestBodies {
                     request.response().reset(); // closes the connection in HTTP/1, only the stream in HTTP/2
                 }
             });
-            context.addEndHandler(over -> context.vertx().cancelTimer(timer));
+            context.addEndHandler(ended -> context.vertx().cancelTimer(timer));
         }
     }
 
@@ -144,56 +144,56 @@ final class RequestBodies {
     }
 
     /** A body that is being received. */
-    private static final class Reading {
+    private static final class BodyReader {
 
         private static final int CHUNK_BYTES = 64 << 10;
 
         private final RoutingContext context;
-        private final Context thread;
+        private final Context eventLoop;
         private final Permit permit;
         private final boolean isUpload;
         private final boolean isCompressed;
-        private final int max;
+        private final int bytesMax;
         private final Deque<Buffer> chunks = new ArrayDeque<>();
         private long size;
         private volatile boolean refused;
 
-        Reading(RoutingContext context, Context thread, Permit permit, boolean isUpload) {
+        BodyReader(RoutingContext context, Context eventLoop, Permit permit, boolean isUpload) {
             this.context = context;
-            this.thread = thread;
+            this.eventLoop = eventLoop;
             this.permit = permit;
             this.isUpload = isUpload;
-            this.isCompressed = GZIP.contains(encoding(context.request()));
-            this.max = isUpload ? UPLOAD_BYTES_MAX : HttpPort.REQUEST_BYTES_MAX;
+            this.isCompressed = GZIP_ENCODINGS.contains(encoding(context.request()));
+            this.bytesMax = isUpload ? UPLOAD_BYTES_MAX : HttpPort.REQUEST_BYTES_MAX;
         }
 
         void begin() {
-            if (contentLength(context.request()) > max) {
+            if (contentLength(context.request()) > bytesMax) {
                 refuseAsTooLarge();
                 return;
             }
             context.request()
-                    .handler(this::take)
+                    .handler(this::append)
                     .endHandler(all -> end())
-                    .exceptionHandler(gone -> refused = true); // the caller has disconnected; send no response
+                    .exceptionHandler(error -> refused = true); // the caller has disconnected; send no response
         }
 
-        private void take(Buffer more) {
+        private void append(Buffer data) {
             if (refused) {
                 return;
             }
-            size += more.length();
-            permit.hold(more.length());
-            if (chunks.isEmpty() || chunks.getLast().length() + more.length() > CHUNK_BYTES) {
-                chunks.add(Buffer.buffer(more.length()));
+            size += data.length();
+            permit.addBytes(data.length());
+            if (chunks.isEmpty() || chunks.getLast().length() + data.length() > CHUNK_BYTES) {
+                chunks.add(Buffer.buffer(data.length()));
             }
-            chunks.getLast().appendBuffer(more);
-            if (size > max) {
+            chunks.getLast().appendBuffer(data);
+            if (size > bytesMax) {
                 refuseAsTooLarge();
             } else {
-                permit.tooLargeFor()
-                        .ifPresent(
-                                limit -> refuse(() -> Responses.problem(context, Problem.of(Failure.Busy.of(limit)))));
+                permit.exceededByteLimit()
+                        .ifPresent(limit ->
+                                refuse(() -> Responses.sendProblem(context, Problem.of(Failure.Busy.of(limit)))));
             }
         }
 
@@ -220,17 +220,17 @@ final class RequestBodies {
                 while (!chunks.isEmpty()) {
                     body.add(chunks.remove().getBytes());
                 }
-                permit.hold(body.file().map(ByteString::size).orElse(0)
+                permit.addBytes(body.file().map(ByteString::size).orElse(0)
                         + body.json().length()
                         - size);
-                thread.runOnContext(nothing -> {
+                eventLoop.runOnContext(nothing -> {
                     if (!context.response().closed()) {
                         body.file().ifPresent(file -> context.put(FILE_KEY, file));
                         context.put(BODY_KEY, body.json()).next();
                     }
                 });
             } catch (BadInputException e) {
-                refuse(() -> Responses.problem(context, Problems.of(e)));
+                refuse(() -> Responses.sendProblem(context, ProblemJson.of(e)));
             }
         }
 
@@ -239,36 +239,37 @@ final class RequestBodies {
             if (!isCompressed || size == 0) {
                 return true;
             }
-            ByteString packed = ByteString.EMPTY;
+            ByteString compressed = ByteString.EMPTY;
             while (!chunks.isEmpty()) {
-                packed = packed.concat(ByteString.copyFrom(chunks.remove().getBytes()));
+                compressed =
+                        compressed.concat(ByteString.copyFrom(chunks.remove().getBytes()));
             }
-            permit.hold(-size);
+            permit.addBytes(-size);
             size = 0;
-            try (var gzip = new GZIPInputStream(packed.newInput())) {
-                for (byte[] more = gzip.readNBytes(CHUNK_BYTES);
-                        more.length > 0 && !refused;
-                        more = gzip.readNBytes(CHUNK_BYTES)) {
-                    take(Buffer.buffer(more));
+            try (var gzip = new GZIPInputStream(compressed.newInput())) {
+                for (byte[] data = gzip.readNBytes(CHUNK_BYTES);
+                        data.length > 0 && !refused;
+                        data = gzip.readNBytes(CHUNK_BYTES)) {
+                    append(Buffer.buffer(data));
                 }
             } catch (IOException e) {
                 String text = "The body has Content-Encoding: gzip, but it is not, or not all of it is there";
-                refuse(() -> Responses.problem(context, 400, "BAD_REQUEST", text));
+                refuse(() -> Responses.sendProblem(context, 400, "BAD_REQUEST", text));
             }
             return !refused;
         }
 
         private void refuseAsTooLarge() {
-            refuse(() -> Responses.problem(
-                    context, 413, "REQUEST_ENTITY_TOO_LARGE", "The request has more than " + max + " bytes"));
+            refuse(() -> Responses.sendProblem(
+                    context, 413, "REQUEST_ENTITY_TOO_LARGE", "The request has more than " + bytesMax + " bytes"));
         }
 
         private void refuse(Runnable response) {
             if (!refused) {
                 refused = true;
                 chunks.clear();
-                permit.giveBack(); // at once, so that competing uploads are not refused too
-                thread.runOnContext(nothing -> response.run());
+                permit.release(); // at once, so that competing uploads are not refused too
+                eventLoop.runOnContext(nothing -> response.run());
             }
         }
     }

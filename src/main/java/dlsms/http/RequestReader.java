@@ -8,7 +8,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.value.Times;
 import io.vertx.ext.web.RoutingContext;
 import java.io.EOFException;
 import java.io.IOException;
@@ -30,11 +30,11 @@ public final class RequestReader {
 
     private final Message.Builder message;
     private final boolean skipsUnknown;
-    private final Function<LocalDateTime, Instant> local;
+    private final Function<LocalDateTime, Instant> localTimeResolver;
 
-    /** @param local converts a time that has no zone */
-    RequestReader(Message.Builder message, Function<LocalDateTime, Instant> local) {
-        this(message, false, local);
+    /** @param localTimeResolver converts a time that has no zone */
+    RequestReader(Message.Builder message, Function<LocalDateTime, Instant> localTimeResolver) {
+        this(message, false, localTimeResolver);
     }
 
     /**
@@ -45,10 +45,11 @@ public final class RequestReader {
         return new RequestReader(message, true, Times.IN_UTC);
     }
 
-    private RequestReader(Message.Builder message, boolean skipsUnknown, Function<LocalDateTime, Instant> local) {
+    private RequestReader(
+            Message.Builder message, boolean skipsUnknown, Function<LocalDateTime, Instant> localTimeResolver) {
         this.message = message;
         this.skipsUnknown = skipsUnknown;
-        this.local = local;
+        this.localTimeResolver = localTimeResolver;
     }
 
     /**
@@ -56,14 +57,15 @@ public final class RequestReader {
      *
      * @throws BadInputException if the parameter is invalid
      */
-    void parameter(String name, List<String> texts) {
-        FieldDescriptor field = field(message.getDescriptorForType(), name).orElseThrow(() -> unknown(name));
+    void readParameter(String name, List<String> texts) {
+        FieldDescriptor field = findField(message.getDescriptorForType(), name).orElseThrow(() -> unknownField(name));
         if (field.isRepeated()) {
-            texts.forEach(text -> message.addRepeatedField(field, FieldValues.read(field, name, text, local)));
+            texts.forEach(
+                    text -> message.addRepeatedField(field, FieldValues.parse(field, name, text, localTimeResolver)));
         } else if (texts.size() > 1) {
             throw new BadInputException(name, name + " stands there twice");
         } else {
-            message.setField(field, FieldValues.read(field, name, texts.getFirst(), local));
+            message.setField(field, FieldValues.parse(field, name, texts.getFirst(), localTimeResolver));
         }
     }
 
@@ -72,28 +74,28 @@ public final class RequestReader {
      *
      * @throws BadInputException if the body is invalid
      */
-    public void body(RoutingContext context, HttpBinding binding) {
+    public void readBody(RoutingContext context, HttpBinding binding) {
         if (!binding.body().isEmpty() && !RequestBodies.isEmpty(context)) {
-            body(RequestBodies.text(context), binding.body());
+            readBody(RequestBodies.text(context), binding.body());
             RequestBodies.takeFile(context)
-                    .ifPresent(file ->
-                            message.setField(message.getDescriptorForType().findFieldByName(UploadBody.FILE), file));
+                    .ifPresent(file -> message.setField(
+                            message.getDescriptorForType().findFieldByName(UploadBody.FILE_FIELD), file));
         }
     }
 
-    /** @param into the field that receives the JSON body, or {@code *} for the whole message */
-    private void body(String json, String into) {
+    /** @param target the field that receives the JSON body, or {@code *} for the whole message */
+    private void readBody(String json, String target) {
         var reader = new JsonReader(new StringReader(json));
         reader.setStrictness(Strictness.STRICT);
         try {
-            if (into.equals("*")) {
-                object(reader, message, "");
+            if (target.equals("*")) {
+                readObject(reader, message, "");
             } else {
-                FieldDescriptor field = message.getDescriptorForType().findFieldByName(into);
+                FieldDescriptor field = message.getDescriptorForType().findFieldByName(target);
                 Message.Builder part = message.newBuilderForField(field);
-                Set<FieldDescriptor> given = object(reader, part, "");
+                Set<FieldDescriptor> presentFields = readObject(reader, part, "");
                 message.setField(field, part.build());
-                mask(given);
+                setDefaultMask(presentFields);
             }
             if (reader.peek() != JsonToken.END_DOCUMENT) {
                 throw new BadInputException("", "more stands after the JSON object");
@@ -108,14 +110,15 @@ public final class RequestReader {
     }
 
     // Sets the default update mask to the fields in the body. The caller can override the mask with a query parameter.
-    private void mask(Set<FieldDescriptor> given) {
+    private void setDefaultMask(Set<FieldDescriptor> presentFields) {
         FieldDescriptor mask = message.getDescriptorForType().findFieldByName("update_mask");
         if (mask != null) {
             message.setField(
                     mask,
                     FieldMask.newBuilder()
-                            .addAllPaths(
-                                    given.stream().map(FieldDescriptor::getName).toList())
+                            .addAllPaths(presentFields.stream()
+                                    .map(FieldDescriptor::getName)
+                                    .toList())
                             .build());
         }
     }
@@ -129,22 +132,22 @@ public final class RequestReader {
     }
 
     /** @return the fields that were given a non-null value */
-    private Set<FieldDescriptor> object(JsonReader json, Message.Builder into, String path) throws IOException {
+    private Set<FieldDescriptor> readObject(JsonReader json, Message.Builder target, String path) throws IOException {
         if (json.peek() != JsonToken.BEGIN_OBJECT) {
             throw new BadInputException(path, (path.isEmpty() ? "the body" : path) + " must be a JSON object");
         }
         Set<FieldDescriptor> seen = new HashSet<>();
-        Set<FieldDescriptor> given = new LinkedHashSet<>();
+        Set<FieldDescriptor> presentFields = new LinkedHashSet<>();
         json.beginObject();
         while (json.hasNext()) {
             String key = json.nextName();
             String name = path.isEmpty() ? key : path + "." + key;
-            Optional<FieldDescriptor> known = field(into.getDescriptorForType(), key);
+            Optional<FieldDescriptor> known = findField(target.getDescriptorForType(), key);
             if (known.isEmpty() && skipsUnknown) {
                 json.skipValue();
                 continue;
             }
-            FieldDescriptor field = known.orElseThrow(() -> unknown(name));
+            FieldDescriptor field = known.orElseThrow(() -> unknownField(name));
             if (!seen.add(field)) {
                 throw new BadInputException(name, name + " stands there twice");
             }
@@ -152,20 +155,21 @@ public final class RequestReader {
                 json.nextNull(); // treated like a missing field
                 continue;
             }
-            given.add(field);
+            presentFields.add(field);
             if (field.isMapField()) {
-                map(json, into, field, name);
+                readMap(json, target, field, name);
             } else if (field.isRepeated()) {
-                list(json, into, field, name);
+                readList(json, target, field, name);
             } else {
-                into.setField(field, value(json, into, field, name));
+                target.setField(field, readValue(json, target, field, name));
             }
         }
         json.endObject();
-        return given;
+        return presentFields;
     }
 
-    private void map(JsonReader json, Message.Builder into, FieldDescriptor field, String name) throws IOException {
+    private void readMap(JsonReader json, Message.Builder target, FieldDescriptor field, String name)
+            throws IOException {
         if (json.peek() != JsonToken.BEGIN_OBJECT) {
             throw new BadInputException(name, name + " must be a JSON object");
         }
@@ -179,45 +183,48 @@ public final class RequestReader {
             if (!seen.add(key)) {
                 throw new BadInputException(path, path + " occurs twice");
             }
-            Message.Builder entry = into.newBuilderForField(field);
-            entry.setField(keys, FieldValues.read(keys, path, key)).setField(values, value(json, entry, values, path));
-            into.addRepeatedField(field, entry.build());
+            Message.Builder entry = target.newBuilderForField(field);
+            entry.setField(keys, FieldValues.parse(keys, path, key))
+                    .setField(values, readValue(json, entry, values, path));
+            target.addRepeatedField(field, entry.build());
         }
         json.endObject();
     }
 
-    private void list(JsonReader json, Message.Builder into, FieldDescriptor field, String name) throws IOException {
+    private void readList(JsonReader json, Message.Builder target, FieldDescriptor field, String name)
+            throws IOException {
         if (json.peek() != JsonToken.BEGIN_ARRAY) {
             throw new BadInputException(name, name + " must be a list");
         }
         json.beginArray();
         while (json.hasNext()) {
-            into.addRepeatedField(field, value(json, into, field, name));
+            target.addRepeatedField(field, readValue(json, target, field, name));
         }
         json.endArray();
     }
 
-    private Object value(JsonReader json, Message.Builder into, FieldDescriptor field, String name) throws IOException {
+    private Object readValue(JsonReader json, Message.Builder target, FieldDescriptor field, String name)
+            throws IOException {
         if (!FieldValues.isText(field)) {
-            Message.Builder part = into.newBuilderForField(field);
-            object(json, part, name);
+            Message.Builder part = target.newBuilderForField(field);
+            readObject(json, part, name);
             return part.build();
         }
         return switch (json.peek()) {
-            case STRING, NUMBER -> FieldValues.read(field, name, json.nextString(), local);
-            case BOOLEAN -> FieldValues.read(field, name, Boolean.toString(json.nextBoolean()));
+            case STRING, NUMBER -> FieldValues.parse(field, name, json.nextString(), localTimeResolver);
+            case BOOLEAN -> FieldValues.parse(field, name, Boolean.toString(json.nextBoolean()));
             default -> throw new BadInputException(name, name + " must be a single value");
         };
     }
 
-    private static Optional<FieldDescriptor> field(Descriptor type, String key) {
+    private static Optional<FieldDescriptor> findField(Descriptor type, String key) {
         return Optional.ofNullable(type.findFieldByName(key))
                 .or(() -> type.getFields().stream()
                         .filter(each -> each.getJsonName().equals(key))
                         .findFirst());
     }
 
-    private static BadInputException unknown(String name) {
+    private static BadInputException unknownField(String name) {
         return new BadInputException(name, "there is no field " + name);
     }
 }

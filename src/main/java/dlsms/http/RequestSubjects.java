@@ -2,9 +2,9 @@ package dlsms.http;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.service.WallClocks;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.service.LocalTimeResolver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +17,8 @@ final class RequestSubjects {
 
     private RequestSubjects() {}
 
-    static WallClocks.Subject of(Message request) {
-        return new WallClocks.Subject(
+    static LocalTimeResolver.Subject of(Message request) {
+        return new LocalTimeResolver.Subject(
                 find(request, "seat_id", Integer.class).map(SeatId::new),
                 find(request, "reservation_id", Integer.class).map(ReservationId::new),
                 find(request, "branch", String.class));

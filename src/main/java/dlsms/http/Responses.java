@@ -18,11 +18,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Writes complete HTTP responses. Must be called on the event loop. */
-final class Responses {
+public final class Responses {
 
     static final String JSON = "application/json";
 
-    private static final int MILLIS = 1_000;
+    private static final int MILLIS_PER_SECOND = 1_000;
 
     private static volatile DateHeader lastDate = new DateHeader(0, "");
 
@@ -32,51 +32,52 @@ final class Responses {
     private static final String PICTURE_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox";
 
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private Responses() {}
 
     /** Sets the Date header from this machine's clock. */
-    static void date(HttpServerResponse response) {
+    static void setDate(HttpServerResponse response) {
         var now = new Date();
         DateHeader date = lastDate;
-        if (date.epochSecond() != now.getTime() / MILLIS) {
-            date = new DateHeader(now.getTime() / MILLIS, HttpHeaders.createOptimized(DateFormatter.format(now)));
+        if (date.epochSecond() != now.getTime() / MILLIS_PER_SECOND) {
+            date = new DateHeader(
+                    now.getTime() / MILLIS_PER_SECOND, HttpHeaders.createOptimized(DateFormatter.format(now)));
             lastDate = date;
         }
         response.putHeader(HttpHeaders.DATE, date.text());
     }
 
-    static void problem(RoutingContext context, Problem problem) {
+    static void sendProblem(RoutingContext context, Problem problem) {
         HttpServerResponse response = context.response();
         if (problem.retryMillis() > 0) {
-            retryAfter(context, (problem.retryMillis() + MILLIS - 1) / MILLIS);
+            setRetryAfter(context, (problem.retryMillis() + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND);
         }
         if (problem.kind() == Problem.Kind.UNAUTHENTICATED) {
             response.putHeader("WWW-Authenticate", "Bearer");
         }
-        error(context, Problems.status(problem), Problems.json(problem), problem.text());
+        sendError(context, ProblemJson.status(problem), ProblemJson.json(problem), problem.text());
     }
 
     /** Sends an error that occurred before the request was routed to a method. */
-    static void problem(RoutingContext context, int status, String reason, String text) {
-        error(context, status, Problems.json(status, reason, text), text);
+    static void sendProblem(RoutingContext context, int status, String reason, String text) {
+        sendError(context, status, ProblemJson.json(status, reason, text), text);
     }
 
-    private static void retryAfter(RoutingContext context, long seconds) {
+    private static void setRetryAfter(RoutingContext context, long seconds) {
         context.response().putHeader(HttpHeaders.RETRY_AFTER, Long.toString(seconds));
     }
 
-    private static void error(RoutingContext context, int status, String problem, String text) {
+    private static void sendError(RoutingContext context, int status, String problem, String text) {
         if (status == 503 && !context.response().headers().contains(HttpHeaders.RETRY_AFTER)) {
-            retryAfter(context, 1); // a leader may be elected by then, or another node may answer
+            setRetryAfter(context, 1); // a leader may be elected by then, or another node may answer
         }
-        if (ErrorPage.isWanted(context)) {
+        if (ErrorPage.isEnabled(context)) {
             ErrorPage.send(context, status, text);
         } else if (isV1(context.request())) {
-            json(context, status, Problems.CONTENT_TYPE, OldClients.problem(context.request(), problem));
+            sendJson(context, status, ProblemJson.CONTENT_TYPE, OldClients.restrictProblem(context.request(), problem));
         } else {
-            json(context, status, JSON, originalError(text));
+            sendJson(context, status, JSON, originalError(text));
         }
     }
 
@@ -89,12 +90,12 @@ final class Responses {
     }
 
     /** Returns whether the browser uses TLS, either to this node or to a proxy in front of it. */
-    static boolean isSecure(HttpServerRequest request) {
+    public static boolean isSecure(HttpServerRequest request) {
         return request.isSSL() || "https".equalsIgnoreCase(request.getHeader("X-Forwarded-Proto"));
     }
 
     /** Creates an HttpOnly, SameSite=Strict cookie. */
-    static Cookie cookie(RoutingContext context, String name, String text) {
+    public static Cookie cookie(RoutingContext context, String name, String text) {
         return Cookie.cookie(name, text)
                 .setHttpOnly(true)
                 .setSecure(isSecure(context.request()))
@@ -108,41 +109,41 @@ final class Responses {
         return error.toString();
     }
 
-    static void json(RoutingContext context, int status, String type, String text) {
+    static void sendJson(RoutingContext context, int status, String type, String text) {
         context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        send(context, status, type, EncodedMessage.of(text));
+        send(context, status, type, ResponseBody.of(text));
     }
 
     /** Sends a cacheable response, or 304 Not Modified if the client already has the current version. */
-    static void cacheable(RoutingContext context, String type, EncodedMessage content, String cacheControl) {
+    static void sendCacheable(RoutingContext context, String type, ResponseBody content, String cacheControl) {
         HttpServerResponse response = context.response()
                 .putHeader(HttpHeaders.CACHE_CONTROL, cacheControl)
-                .putHeader(HttpHeaders.ETAG, content.tag());
-        String known = context.request().getHeader(HttpHeaders.IF_NONE_MATCH);
-        if (known != null && (known.equals("*") || known.contains(content.tag()))) {
+                .putHeader(HttpHeaders.ETAG, content.etag());
+        String ifNoneMatch = context.request().getHeader(HttpHeaders.IF_NONE_MATCH);
+        if (ifNoneMatch != null && (ifNoneMatch.equals("*") || ifNoneMatch.contains(content.etag()))) {
             response.setStatusCode(304).end();
         } else {
             send(context, 200, type, content);
         }
     }
 
-    static void send(RoutingContext context, int status, String type, EncodedMessage content) {
+    static void send(RoutingContext context, int status, String type, ResponseBody content) {
         HttpServerResponse response = context.response()
                 .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
                 .putHeader("X-Content-Type-Options", "nosniff");
         response.headers().add(HttpHeaders.VARY, "Accept-Encoding");
-        boolean zip = content.isWorthCompressing() && takesGzip(context);
-        if (zip) {
+        boolean compress = content.isWorthCompressing() && acceptsGzip(context);
+        if (compress) {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
-        Buffer body = zip ? content.gzip() : content.plain();
+        Buffer body = compress ? content.gzip() : content.plain();
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
         response.end(body);
     }
 
     /** Starts a chunked response and tells proxies not to buffer it. */
-    static void begin(HttpServerResponse response, String type) {
+    static void beginChunked(HttpServerResponse response, String type) {
         response.setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
@@ -150,13 +151,13 @@ final class Responses {
     }
 
     /** Sends a picture, whose address has the hash of its content, or any other file as a download. */
-    static void file(RoutingContext context, HttpBody file) {
+    static void sendFile(RoutingContext context, HttpBody file) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return; // the caller has disconnected
         }
         if (isPicture(file)) {
-            response.putHeader(HttpHeaders.CACHE_CONTROL, PageBundles.FOR_EVER)
+            response.putHeader(HttpHeaders.CACHE_CONTROL, PageBundles.CACHE_FOREVER)
                     .putHeader("Content-Security-Policy", PICTURE_POLICY);
         } else {
             response.putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
@@ -176,17 +177,17 @@ final class Responses {
 
     /** Sends one piece after the other, so that a slow caller doesn't keep a copy of the file in memory. */
     private static void sendFrom(int start, HttpBody file, HttpServerResponse response) {
-        int end = Math.min(start + PIECE_BYTES, file.getData().size());
-        Buffer piece = Buffer.buffer(file.getData().substring(start, end).toByteArray());
+        int end = Math.min(start + CHUNK_BYTES, file.getData().size());
+        Buffer chunk = Buffer.buffer(file.getData().substring(start, end).toByteArray());
         if (end == file.getData().size()) {
-            response.end(piece);
+            response.end(chunk);
         } else {
             Context loop = Vertx.currentContext();
-            response.write(piece).onSuccess(written -> loop.runOnContext(next -> sendFrom(end, file, response)));
+            response.write(chunk).onSuccess(written -> loop.runOnContext(next -> sendFrom(end, file, response)));
         }
     }
 
-    static boolean takesGzip(RoutingContext context) {
+    static boolean acceptsGzip(RoutingContext context) {
         return Optional.ofNullable(context.request().getHeader(HttpHeaders.ACCEPT_ENCODING))
                 .map(accepted -> accepted.toLowerCase(Locale.ROOT))
                 .filter(accepted -> accepted.contains("gzip"))

@@ -18,21 +18,21 @@ import java.util.stream.Collectors;
  */
 final class RouteTable {
 
-    private static final String V1 = "/v1/";
+    private static final String V1_PREFIX = "/v1/";
 
     private final Map<String, List<Entry>> byCollection = new HashMap<>();
 
-    /** @param ending the text after the path's last field */
-    private record Entry(Route route, HttpMethod verb, String ending, Pattern pattern, List<String> fields) {}
+    /** @param suffix the text after the path's last field */
+    private record Entry(Route route, HttpMethod verb, String suffix, Pattern pattern, List<String> fields) {}
 
     RouteTable(List<Route> routes) {
         for (Route route : routes) {
             HttpBinding binding = route.binding();
-            String ending = binding.path().substring(binding.path().lastIndexOf('}') + 1);
+            String suffix = binding.path().substring(binding.path().lastIndexOf('}') + 1);
             Pattern pattern = Pattern.compile(binding.pattern());
             byCollection
                     .computeIfAbsent(collection(binding.path()), name -> new ArrayList<>())
-                    .add(new Entry(route, binding.verb(), ending, pattern, binding.pathFields()));
+                    .add(new Entry(route, binding.verb(), suffix, pattern, binding.pathFields()));
         }
     }
 
@@ -42,7 +42,7 @@ final class RouteTable {
         HttpMethod sent = context.request().method();
         HttpMethod verb = sent == HttpMethod.HEAD ? HttpMethod.GET : sent;
         for (Entry entry : candidates(path)) {
-            if (entry.verb() == verb && path.contains(entry.ending())) {
+            if (entry.verb() == verb && path.contains(entry.suffix())) {
                 Matcher found = entry.pattern().matcher(path);
                 if (found.matches()) {
                     var values = new LinkedHashMap<String, String>();
@@ -58,7 +58,7 @@ final class RouteTable {
     }
 
     /** Returns the HTTP methods that a path supports, separated by commas. */
-    String verbs(String path) {
+    String allowedMethods(String path) {
         return candidates(path).stream()
                 .filter(entry -> entry.pattern().matcher(path).matches())
                 .map(entry -> entry.verb().name())
@@ -73,7 +73,7 @@ final class RouteTable {
 
     /** Returns the beginning of a path, such as {@code /v1/seats} or {@code /seats}. It never contains a field. */
     private static String collection(String path) {
-        int end = path.indexOf('/', path.startsWith(V1) ? V1.length() : 1);
+        int end = path.indexOf('/', path.startsWith(V1_PREFIX) ? V1_PREFIX.length() : 1);
         return end < 0 ? path : path.substring(0, end);
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * The cookie that holds a browser's session token. It is HttpOnly and SameSite=Strict. As a further defence against
  * CSRF, state-changing requests must carry a header that identifies them as coming from this site.
  */
-final class SessionCookie {
+public final class SessionCookie {
 
     static final String NAME = "dlsms_session";
 
@@ -30,18 +30,18 @@ final class SessionCookie {
      * The cookie that tells scripts that the session stays signed in. It holds no secret. Local storage would not do,
      * because Safari clears it after a week without a visit.
      */
-    private static final String STAYS = "dlsms_stays";
+    private static final String STAY_COOKIE = "dlsms_stays";
 
     /** The cookie that tells scripts after how many idle minutes the session ends. */
-    private static final String IDLE = "dlsms_idle";
+    private static final String IDLE_COOKIE = "dlsms_idle";
 
     /** The context key that marks a request whose response must move the token into the cookie. */
-    private static final String WANTED = "dlsms.cookie";
+    private static final String USE_COOKIE_KEY = "dlsms.cookie";
 
     /** The value with which Vert.x omits Max-Age. */
     private static final long UNTIL_BROWSER_CLOSES = Long.MIN_VALUE;
 
-    private static final List<String> OWN_SITE = List.of("same-origin", "none");
+    private static final List<String> SAME_SITE_VALUES = List.of("same-origin", "none");
 
     private SessionCookie() {}
 
@@ -51,21 +51,21 @@ final class SessionCookie {
 
     /** Returns whether this is a cross-site request that uses the session cookie and would change data. */
     static boolean isForged(HttpServerRequest request) {
-        boolean reads = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
-        if (reads || token(request).isEmpty() || request.getHeader("Authorization") != null) {
+        boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
+        if (isRead || token(request).isEmpty() || request.getHeader("Authorization") != null) {
             return false;
         }
         String site = request.getHeader("Sec-Fetch-Site");
         if (site != null) {
-            return !OWN_SITE.contains(site);
+            return !SAME_SITE_VALUES.contains(site);
         }
         // Browsers released before 2023 send only the Origin header.
         String origin = request.getHeader("Origin");
-        return origin == null || !isOwn(origin, request.authority());
+        return origin == null || !isSameOrigin(origin, request.authority());
     }
 
     /** @param site the request's {@code Host} header, or {@code :authority} in HTTP/2 */
-    private static boolean isOwn(String origin, HostAndPort site) {
+    private static boolean isSameOrigin(String origin, HostAndPort site) {
         try {
             return site != null
                     && site.toString().equalsIgnoreCase(URI.create(origin).getRawAuthority());
@@ -75,33 +75,37 @@ final class SessionCookie {
     }
 
     /** Moves the session's token into the cookie if the caller asked for that. */
-    static Session moved(RoutingContext context, Session session) {
-        if (session.getToken().isEmpty() || !context.<Boolean>get(WANTED, false)) {
+    public static Session moveTokenToCookie(RoutingContext context, Session session) {
+        if (session.getToken().isEmpty() || !context.<Boolean>get(USE_COOKIE_KEY, false)) {
             return session;
         }
-        LinkCookie.end(context);
+        AccountLinkCookie.delete(context);
         if (session.getStaySignedIn()) {
-            setStaying(context, session.getToken());
+            setPersistent(context, session.getToken());
         } else {
-            setOrdinary(context, session.getToken(), UNTIL_BROWSER_CLOSES);
+            setNonPersistent(context, session.getToken(), UNTIL_BROWSER_CLOSES);
         }
         if (session.hasIdleMinutes()) {
             context.response()
-                    .addCookie(cookie(context, IDLE, Integer.toString(session.getIdleMinutes()), UNTIL_BROWSER_CLOSES)
+                    .addCookie(cookie(
+                                    context,
+                                    IDLE_COOKIE,
+                                    Integer.toString(session.getIdleMinutes()),
+                                    UNTIL_BROWSER_CLOSES)
                             .setHttpOnly(false));
         } else {
-            delete(context, IDLE);
+            delete(context, IDLE_COOKIE);
         }
         return session.toBuilder().clearToken().build();
     }
 
-    /** Replaces the token in the request's cookie if {@code next} returns a new one for it. */
-    static void renew(RoutingContext context, Function<String, Optional<Sessions.Renewed>> next) {
-        token(context.request()).flatMap(next).ifPresent(renewed -> {
+    /** Replaces the token in the request's cookie if {@code renewer} returns a new one for it. */
+    static void renew(RoutingContext context, Function<String, Optional<Sessions.RenewedToken>> renewer) {
+        token(context.request()).flatMap(renewer).ifPresent(renewed -> {
             if (renewed.staysSignedIn()) {
-                setStaying(context, renewed.token());
+                setPersistent(context, renewed.token());
             } else {
-                setOrdinary(context, renewed.token(), UNTIL_BROWSER_CLOSES);
+                setNonPersistent(context, renewed.token(), UNTIL_BROWSER_CLOSES);
             }
         });
     }
@@ -110,27 +114,27 @@ final class SessionCookie {
      * Prepares the cookie for a sign-in or sign-out request. For a sign-in, records whether the caller wants a cookie.
      * For a sign-out, deletes the cookie.
      */
-    static void prepare(RoutingContext context, Message request) {
+    public static void prepare(RoutingContext context, Message request) {
         switch (request) {
-            case CreateSessionRequest signIn -> context.put(WANTED, signIn.getCookie());
-            case RedeemCodeRequest redeem -> context.put(WANTED, redeem.getCookie());
-            case RegisterRequest register -> context.put(WANTED, register.getCookie());
+            case CreateSessionRequest signIn -> context.put(USE_COOKIE_KEY, signIn.getCookie());
+            case RedeemCodeRequest redeem -> context.put(USE_COOKIE_KEY, redeem.getCookie());
+            case RegisterRequest register -> context.put(USE_COOKIE_KEY, register.getCookie());
             // Deleting a cookie also removes it from the request, and the call still needs its token.
-            case DeleteSessionRequest signOut -> context.addHeadersEndHandler(_ -> setOrdinary(context, "", 0));
+            case DeleteSessionRequest signOut -> context.addHeadersEndHandler(_ -> setNonPersistent(context, "", 0));
             default -> {} // other requests don't affect the cookie
         }
     }
 
-    private static void setStaying(RoutingContext context, String token) {
-        long seconds = Tokens.IDLE_MAX.toSeconds();
+    private static void setPersistent(RoutingContext context, String token) {
+        long seconds = Tokens.IDLE_TIMEOUT.toSeconds();
         context.response()
                 .addCookie(cookie(context, NAME, token, seconds))
-                .addCookie(cookie(context, STAYS, "yes", seconds).setHttpOnly(false));
+                .addCookie(cookie(context, STAY_COOKIE, "yes", seconds).setHttpOnly(false));
     }
 
-    private static void setOrdinary(RoutingContext context, String token, long seconds) {
+    private static void setNonPersistent(RoutingContext context, String token, long seconds) {
         context.response().addCookie(cookie(context, NAME, token, seconds));
-        delete(context, STAYS);
+        delete(context, STAY_COOKIE);
     }
 
     private static void delete(RoutingContext context, String name) {

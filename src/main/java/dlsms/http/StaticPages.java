@@ -22,18 +22,19 @@ import java.util.regex.Pattern;
  */
 final class StaticPages {
 
-    private static final String FOLDER = "/dlsms/pages/";
-    private static final Pattern PATH = Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
+    private static final String RESOURCE_FOLDER = "/dlsms/pages/";
+    private static final Pattern PATH_PATTERN =
+            Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
     /** The prefix of the unbundled modules. Their addresses without it are those of release 0.4, and only forward. */
-    private static final String MODULES = "/modules";
+    private static final String MODULES_PREFIX = "/modules";
 
     private static final Pattern MODULE_STATEMENT = Pattern.compile("^(?:import|export) ", Pattern.MULTILINE);
 
     private static final Pattern DOC_COMMENT = Pattern.compile("/\\*\\*\\s.*?\\*/", Pattern.DOTALL);
 
     /** Content types by file extension. */
-    private static final Map<String, String> TYPES = Map.of(
+    private static final Map<String, String> CONTENT_TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
@@ -42,9 +43,9 @@ final class StaticPages {
             "webmanifest", "application/manifest+json");
 
     /** The only script that is part of the HTML, because it must run when no other file arrives. */
-    static final String INLINE_SCRIPT = resource("pages/not-started.js");
+    static final String INLINE_SCRIPT = readResource("pages/not-started.js");
 
-    private static final String POLICY =
+    private static final String CONTENT_SECURITY_POLICY =
             "default-src 'self'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'"
                     + "; script-src 'self' 'sha256-%s'"
                             .formatted(Base64.getEncoder()
@@ -52,7 +53,8 @@ final class StaticPages {
                                             Sha256.digest().digest(INLINE_SCRIPT.getBytes(StandardCharsets.UTF_8))));
 
     /** The content security policy of the API reference page, which needs inline styles. */
-    private static final String POLICY_OF_API = POLICY + "; style-src 'self' 'unsafe-inline'";
+    private static final String API_PAGE_SECURITY_POLICY =
+            CONTENT_SECURITY_POLICY + "; style-src 'self' 'unsafe-inline'";
 
     private static final Map<String, String> PAGES =
             Map.of("/", "/index.html", "/staff", "/staff.html", "/hall", "/hall.html", "/api", "/api.html");
@@ -60,19 +62,19 @@ final class StaticPages {
     /** The pages for paths that contain an id: a seat's QR code, a link in an email, or an allocation. */
     private static final Map<Pattern, String> PAGES_WITH_ID = Map.of(
             Pattern.compile("/s/[0-9]{1,10}"), "/index.html",
-            Pattern.compile(ActionLinks.PAGE + "[0-9a-z-]{1,100}"), "/link.html",
+            Pattern.compile(ActionLinks.PATH_PREFIX + "[0-9a-z-]{1,100}"), "/link.html",
             Pattern.compile("/draw(?:/[0-9]{1,10})?"), "/draw.html");
 
     /**
      * The route's priority. This route must come first, because the last route that matches a path determines whether
      * the response is "method not allowed".
      */
-    static final int ORDER = -1;
+    static final int ROUTE_ORDER = -1;
 
-    static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+    static final Set<HttpMethod> READ_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
-    private final Set<String> existing = ConcurrentHashMap.newKeySet();
-    private final Map<String, EncodedMessage> read = new ConcurrentHashMap<>();
+    private final Set<String> existingFiles = ConcurrentHashMap.newKeySet();
+    private final Map<String, ResponseBody> read = new ConcurrentHashMap<>();
 
     private final PageTemplates templates;
 
@@ -82,7 +84,7 @@ final class StaticPages {
 
     void addTo(Router router) {
         // Match all HTTP methods. If only GET and HEAD matched, other methods would get 405 on every path.
-        router.route().order(ORDER).handler(this::handle);
+        router.route().order(ROUTE_ORDER).handler(this::handle);
     }
 
     private void handle(RoutingContext context) {
@@ -91,22 +93,22 @@ final class StaticPages {
             return;
         }
         String path = context.request().path();
-        String shorter = path.endsWith("/") ? path.substring(0, path.length() - 1) : "";
+        String withoutSlash = path.endsWith("/") ? path.substring(0, path.length() - 1) : "";
         Optional<String> page = find(path);
         if (page.isPresent()) {
-            answer(context, page.get());
-        } else if (find(shorter).isPresent()) {
+            respond(context, page.get());
+        } else if (find(withoutSlash).isPresent()) {
             // Redirect to remove the trailing slash, which would break the page's relative URLs.
             String query = context.request().query();
-            context.redirect(query == null ? shorter : shorter + "?" + query);
+            context.redirect(query == null ? withoutSlash : withoutSlash + "?" + query);
         } else {
             context.next();
         }
     }
 
-    private void answer(RoutingContext context, String page) {
-        if (READING.contains(context.request().method())) {
-            show(context, page);
+    private void respond(RoutingContext context, String page) {
+        if (READ_METHODS.contains(context.request().method())) {
+            sendFile(context, page);
         } else {
             context.fail(405);
         }
@@ -119,59 +121,67 @@ final class StaticPages {
                 .map(PAGES_WITH_ID::get)
                 .orElse(PAGES.getOrDefault(path, path));
         return Optional.of(file)
-                .filter(name -> PATH.matcher(name).matches() && TYPES.containsKey(extension(name)))
+                .filter(name -> PATH_PATTERN.matcher(name).matches() && CONTENT_TYPES.containsKey(extension(name)))
                 .filter(this::exists);
     }
 
     private boolean exists(String file) {
-        if (!existing.contains(file)
-                && StaticPages.class.getResource(FOLDER + source(file).substring(1)) != null) {
-            existing.add(file);
+        if (!existingFiles.contains(file)
+                && StaticPages.class.getResource(
+                                RESOURCE_FOLDER + sourcePath(file).substring(1))
+                        != null) {
+            existingFiles.add(file);
         }
-        return existing.contains(file);
+        return existingFiles.contains(file);
     }
 
-    private static String source(String file) {
-        return file.startsWith(MODULES + "/") && file.endsWith(".js") ? file.substring(MODULES.length()) : file;
+    private static String sourcePath(String file) {
+        return file.startsWith(MODULES_PREFIX + "/") && file.endsWith(".js")
+                ? file.substring(MODULES_PREFIX.length())
+                : file;
     }
 
-    private void show(RoutingContext context, String file) {
+    private void sendFile(RoutingContext context, String file) {
         context.response()
-                .putHeader("Content-Security-Policy", file.equals("/api.html") ? POLICY_OF_API : POLICY)
+                .putHeader(
+                        "Content-Security-Policy",
+                        file.equals("/api.html") ? API_PAGE_SECURITY_POLICY : CONTENT_SECURITY_POLICY)
                 .putHeader("Referrer-Policy", "same-origin");
         boolean isTemplate = file.endsWith(".html") || file.endsWith(".webmanifest");
-        EncodedMessage content =
-                isTemplate ? templates.filled(context, file) : read.computeIfAbsent(file, StaticPages::read);
+        ResponseBody content =
+                isTemplate ? templates.render(context, file) : read.computeIfAbsent(file, StaticPages::read);
         if (isTemplate) {
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
         // Lets nginx answer from its own copy for a second. nginx 1.22 needs this header before Cache-Control.
         context.response().putHeader("X-Accel-Expires", "1");
         // The service worker suits every version. Browsers would otherwise check it with each visit.
-        Responses.cacheable(context, type(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
+        Responses.sendCacheable(
+                context, contentType(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
     }
 
-    static String type(String file) {
-        return TYPES.get(extension(file));
+    static String contentType(String file) {
+        return CONTENT_TYPES.get(extension(file));
     }
 
     private static String extension(String file) {
         return file.substring(file.lastIndexOf('.') + 1);
     }
 
-    private static EncodedMessage read(String file) {
-        String text = resource("pages" + source(file));
-        if (!file.endsWith(".js") || source(file).startsWith("/lib/")) {
-            return EncodedMessage.of(text);
+    private static ResponseBody read(String file) {
+        String text = readResource("pages" + sourcePath(file));
+        if (!file.endsWith(".js") || sourcePath(file).startsWith("/lib/")) {
+            return ResponseBody.of(text);
         }
-        return EncodedMessage.of(
-                !file.startsWith(MODULES + "/")
+        return ResponseBody.of(
+                !file.startsWith(MODULES_PREFIX + "/")
                                 && MODULE_STATEMENT.matcher(text).find()
-                        ? "import '%1$s/reload-outdated.js';\nexport * from '%1$s%2$s';\n".formatted(MODULES, file)
+                        ? "import '%1$s/reload-outdated.js';\nexport * from '%1$s%2$s';\n"
+                                .formatted(MODULES_PREFIX, file)
                         : withoutDocComments(text));
     }
 
-    static String resource(String file) {
+    static String readResource(String file) {
         try (InputStream text = StaticPages.class.getResourceAsStream("/dlsms/" + file)) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

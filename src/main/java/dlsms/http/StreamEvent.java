@@ -15,39 +15,39 @@ final class StreamEvent {
     private static final BodyPart RETRY = new BodyPart("retry: 1000\n\n".getBytes(StandardCharsets.UTF_8));
 
     /** A keepalive comment, which clients ignore. */
-    static final StreamEvent ALIVE = of(": keepalive\n\n");
+    static final StreamEvent KEEPALIVE = of(": keepalive\n\n");
 
-    private final Form plain;
-    private final Form gzip;
+    private final Encoding plain;
+    private final Encoding gzip;
 
-    /** @param asFirst the event preceded by the beginning of a stream, so that one write sends both */
-    record Form(Buffer asFirst, Buffer asLater) {
+    /** @param withPreamble the event preceded by the beginning of a stream, so that one write sends both */
+    record Encoding(Buffer withPreamble, Buffer withoutPreamble) {
 
-        private static Form of(Buffer beginning, byte[] event) {
-            Buffer all = Buffer.buffer(beginning.length() + event.length)
-                    .appendBuffer(beginning)
+        private static Encoding of(Buffer preamble, byte[] event) {
+            Buffer all = Buffer.buffer(preamble.length() + event.length)
+                    .appendBuffer(preamble)
                     .appendBytes(event);
-            return new Form(all, all.slice(beginning.length(), all.length()));
+            return new Encoding(all, all.slice(preamble.length(), all.length()));
         }
     }
 
     private StreamEvent(byte[] event) {
-        plain = Form.of(Buffer.buffer(RETRY.plain()), event);
-        gzip = Form.of(Buffer.buffer(BodyPart.GZIP_HEADER).appendBytes(RETRY.deflated()), BodyPart.compress(event));
+        plain = Encoding.of(Buffer.buffer(RETRY.plain()), event);
+        gzip = Encoding.of(Buffer.buffer(BodyPart.GZIP_HEADER).appendBytes(RETRY.deflated()), BodyPart.compress(event));
     }
 
     /** Encodes a message as an event. Uses the message's {@code index} field, if there is one, as the event id. */
     static StreamEvent of(Message message) {
-        JsonBytes text = JsonPrinter.print(message, new JsonBytes().add(beginning(message)));
+        JsonBytes text = JsonPrinter.print(message, new JsonBytes().add(eventPrefix(message)));
         return new StreamEvent(text.add("\n\n").take());
     }
 
     /** Encodes a message whose JSON has already been printed. */
     static StreamEvent of(Message message, String json) {
-        return of(beginning(message) + json + "\n\n");
+        return of(eventPrefix(message) + json + "\n\n");
     }
 
-    private static String beginning(Message message) {
+    private static String eventPrefix(Message message) {
         FieldDescriptor index = message.getDescriptorForType().findFieldByName("index");
         return index == null ? "data: " : "id: " + message.getField(index) + "\ndata: ";
     }
@@ -56,7 +56,7 @@ final class StreamEvent {
         return new StreamEvent(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    Form form(boolean isCompressed) {
+    Encoding encoding(boolean isCompressed) {
         return isCompressed ? gzip : plain;
     }
 }

@@ -12,15 +12,15 @@ import java.util.Optional;
  */
 final class UploadBody {
 
-    static final String FILE = "file";
+    static final String FILE_FIELD = "file";
 
     /** The number of Base64 characters that are decoded together. It is a multiple of four. */
-    private static final int PIECE_CHARS = 64 << 10;
+    private static final int CHUNK_CHARS = 64 << 10;
 
     private static final int UNICODE_ESCAPE_CHARS = 6;
 
     private final Buffer json = Buffer.buffer();
-    private final StringBuilder piece = new StringBuilder();
+    private final StringBuilder chunk = new StringBuilder();
     private final StringBuilder escape = new StringBuilder(); // the unfinished escape sequence in the file
     private Optional<ByteString> file = Optional.empty();
     private State state = State.BETWEEN_STRINGS;
@@ -47,7 +47,8 @@ final class UploadBody {
         if (json.length() > HttpPort.REQUEST_BYTES_MAX) {
             throw new BadInputException(
                     "",
-                    "the body has more than " + HttpPort.REQUEST_BYTES_MAX + " bytes outside the JSON field " + FILE);
+                    "the body has more than " + HttpPort.REQUEST_BYTES_MAX + " bytes outside the JSON field "
+                            + FILE_FIELD);
         }
     }
 
@@ -78,7 +79,7 @@ final class UploadBody {
             state = State.AFTER_BACKSLASH;
         } else if (next == '"') {
             state = State.BETWEEN_STRINGS;
-            followsFileKey = json.getString(stringStart, json.length() - 1).equals(FILE);
+            followsFileKey = json.getString(stringStart, json.length() - 1).equals(FILE_FIELD);
         }
     }
 
@@ -87,11 +88,11 @@ final class UploadBody {
         if (next == '\\' || !escape.isEmpty()) {
             escape.append(next);
             if (escape.length() > 1 && (escape.charAt(1) != 'u' || escape.length() == UNICODE_ESCAPE_CHARS)) {
-                addBase64(unescaped(escape.toString()));
+                addBase64(unescape(escape.toString()));
                 escape.setLength(0);
             }
         } else if (next == '"') {
-            decodePiece();
+            decodeChunk();
             json.appendByte((byte) next);
             state = State.BETWEEN_STRINGS;
         } else {
@@ -100,7 +101,7 @@ final class UploadBody {
     }
 
     /** Returns the character of an escape sequence, or a backslash if it cannot be part of Base64. */
-    private static char unescaped(String sequence) {
+    private static char unescape(String sequence) {
         String digits = sequence.substring(2);
         return switch (sequence.charAt(1)) {
             case '/' -> '/';
@@ -111,13 +112,13 @@ final class UploadBody {
     }
 
     private void addBase64(char next) {
-        if (!Character.isWhitespace(next) && piece.append(next).length() == PIECE_CHARS) {
-            decodePiece();
+        if (!Character.isWhitespace(next) && chunk.append(next).length() == CHUNK_CHARS) {
+            decodeChunk();
         }
     }
 
-    private void decodePiece() {
-        file = Optional.of(file.orElse(ByteString.EMPTY).concat(FieldValues.bytes(FILE, piece.toString())));
-        piece.setLength(0);
+    private void decodeChunk() {
+        file = Optional.of(file.orElse(ByteString.EMPTY).concat(FieldValues.parseBytes(FILE_FIELD, chunk.toString())));
+        chunk.setLength(0);
     }
 }

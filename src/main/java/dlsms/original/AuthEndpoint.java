@@ -1,7 +1,7 @@
 package dlsms.original;
 
 import dlsms.feature.account.Accounts;
-import dlsms.feature.account.LogIns;
+import dlsms.feature.account.SignInFlow;
 import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.library.AuthServiceGrpc;
@@ -17,45 +17,45 @@ import java.util.concurrent.CompletableFuture;
 /** Implements the original system's {@code library.AuthService}. */
 final class AuthEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
 
-    private final LogIns logIns;
+    private final SignInFlow logIns;
 
-    AuthEndpoint(LogIns logIns) {
+    AuthEndpoint(SignInFlow logIns) {
         this.logIns = logIns;
     }
 
     @Override
-    public void login(LoginRequest request, StreamObserver<LoginResponse> to) {
+    public void login(LoginRequest request, StreamObserver<LoginResponse> observer) {
         Replies.send(
-                to,
-                incoming ->
-                        logIns.logIn(incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword()),
-                known -> LoginResponse.newBuilder()
-                        .setToken(known.token())
-                        .setUserId(known.user().id().value())
-                        .setStudentId(known.user().studentId())
-                        .setName(known.user().name())
+                observer,
+                context ->
+                        logIns.signIn(context.read(), context.origin(), request.getStudentId(), request.getPassword()),
+                signedIn -> LoginResponse.newBuilder()
+                        .setToken(signedIn.token())
+                        .setUserId(signedIn.user().id().value())
+                        .setStudentId(signedIn.user().studentId())
+                        .setName(signedIn.user().name())
                         .build());
     }
 
     @Override
-    public void register(RegisterRequest request, StreamObserver<RegisterResponse> to) {
+    public void register(RegisterRequest request, StreamObserver<RegisterResponse> observer) {
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
-                to,
-                incoming -> logIns.register(incoming.call(request.getRequestId()), incoming.origin(), registration),
-                known -> RegisterResponse.newBuilder()
-                        .setToken(known.token())
-                        .setUserId(known.user().id().value())
-                        .setStudentId(known.user().studentId())
-                        .setName(known.user().name())
+                observer,
+                context -> logIns.register(context.call(request.getRequestId()), context.origin(), registration),
+                signedIn -> RegisterResponse.newBuilder()
+                        .setToken(signedIn.token())
+                        .setUserId(signedIn.user().id().value())
+                        .setStudentId(signedIn.user().studentId())
+                        .setName(signedIn.user().name())
                         .build());
     }
 
     @Override
-    public void verify(VerifyRequest request, StreamObserver<VerifyResponse> to) {
+    public void verify(VerifyRequest request, StreamObserver<VerifyResponse> observer) {
         Replies.send(
-                to,
-                incoming -> CompletableFuture.completedFuture(Result.ok(logIns.verify(request.getToken()))),
+                observer,
+                context -> CompletableFuture.completedFuture(Result.ok(logIns.verify(request.getToken()))),
                 found -> {
                     var response = VerifyResponse.newBuilder().setValid(found.isPresent());
                     found.ifPresent(valid ->

@@ -1,10 +1,10 @@
 package dlsms.original;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Times;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Times;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.wire.library.Notification;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -13,50 +13,50 @@ import java.util.Optional;
 /** Streams notifications about free seats to a gRPC caller. Must be created in the call's handler. */
 final class NotificationStream implements NoticeFeed.Listener {
 
-    private final ServerCallStreamObserver<Notification> to;
-    private Optional<NoticeFeed.Listening> listening = Optional.empty();
-    private boolean isOver;
+    private final ServerCallStreamObserver<Notification> observer;
+    private Optional<NoticeFeed.Subscription> subscription = Optional.empty();
+    private boolean isClosed;
 
-    NotificationStream(ServerCallStreamObserver<Notification> to) {
-        this.to = to;
-        to.setOnReadyHandler(this::ready);
-        to.setOnCancelHandler(this::end);
-        to.setOnCloseHandler(this::end);
+    NotificationStream(ServerCallStreamObserver<Notification> observer) {
+        this.observer = observer;
+        observer.setOnReadyHandler(this::onReady);
+        observer.setOnCancelHandler(this::end);
+        observer.setOnCloseHandler(this::end);
     }
 
     /** Attaches the subscription that supplies the notifications. */
-    synchronized NotificationStream by(NoticeFeed.Listening begun) {
-        listening = Optional.of(begun);
-        if (isOver) {
-            begun.close();
+    synchronized NotificationStream attach(NoticeFeed.Subscription newSubscription) {
+        subscription = Optional.of(newSubscription);
+        if (isClosed) {
+            newSubscription.close();
         } else {
-            begun.ready(); // the caller may have become ready before the subscription was attached
+            newSubscription.resume(); // the caller may have become ready before the subscription was attached
         }
         return this;
     }
 
-    private synchronized void ready() {
-        listening.ifPresent(NoticeFeed.Listening::ready);
+    private synchronized void onReady() {
+        subscription.ifPresent(NoticeFeed.Subscription::resume);
     }
 
     private synchronized void end() {
-        isOver = true;
-        listening.ifPresent(NoticeFeed.Listening::close);
+        isClosed = true;
+        subscription.ifPresent(NoticeFeed.Subscription::close);
     }
 
     @Override
     public boolean isReady() {
-        return to.isReady();
+        return observer.isReady();
     }
 
     @Override
-    public void begins(NoticeId id, UserId user) {
+    public void onStart(NoticeId id, UserId user) {
         var connected = Notification.Connected.newBuilder().setUserId(user.value());
         send(Notification.newBuilder().setId(id.toString()).setConnected(connected));
     }
 
     @Override
-    public void tell(PersonalNotice notice) {
+    public void onNotice(PersonalNotice notice) {
         if (notice.kind() == PersonalNotice.Kind.SEAT_FREE) {
             var available = Notification.SeatAvailable.newBuilder()
                     .setSeatId(notice.seat().map(SeatId::value).orElseThrow())
@@ -67,8 +67,8 @@ final class NotificationStream implements NoticeFeed.Listener {
     }
 
     private void send(Notification.Builder notification) {
-        if (!to.isCancelled()) {
-            to.onNext(notification.build());
+        if (!observer.isCancelled()) {
+            observer.onNext(notification.build());
         }
     }
 }

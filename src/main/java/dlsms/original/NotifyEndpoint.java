@@ -1,7 +1,7 @@
 package dlsms.original;
 
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.service.grpc.Replies;
@@ -32,37 +32,40 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
     }
 
     @Override
-    public void addToWaitlist(AddToWaitlistRequest request, StreamObserver<AddToWaitlistResponse> to) {
+    public void addToWaitlist(AddToWaitlistRequest request, StreamObserver<AddToWaitlistResponse> observer) {
         // Seat ids start at 1. Clients whose language has no optional numbers send 0 for "no seat".
         Optional<SeatId> seat =
                 Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
         Replies.send(
-                to,
-                incoming -> waitlist.join(
-                        incoming.call(request.getRequestId()),
-                        incoming.user(request.getUserId()),
-                        new Waitlist.Wish(seat, request.getBranch(), request.getDesiredTime())),
+                observer,
+                context -> waitlist.join(
+                        context.call(request.getRequestId()),
+                        context.user(request.getUserId()),
+                        new Waitlist.JoinRequest(seat, request.getBranch(), request.getDesiredTime())),
                 entry -> AddToWaitlistResponse.newBuilder()
-                        .setEntry(OriginalMessages.entry(entry))
+                        .setEntry(OriginalProtos.entry(entry))
                         .build());
     }
 
     @Override
-    public void getUserWaitlist(GetUserWaitlistRequest request, StreamObserver<GetUserWaitlistResponse> to) {
+    public void getUserWaitlist(GetUserWaitlistRequest request, StreamObserver<GetUserWaitlistResponse> observer) {
         Replies.sendList(
-                to, incoming -> waitlist.ofUser(incoming.read(), incoming.user(request.getUserId())), entries -> {
+                observer,
+                context -> waitlist.listForUser(context.read(), context.user(request.getUserId())),
+                entries -> {
                     var response = GetUserWaitlistResponse.newBuilder().setCount(entries.size());
-                    entries.forEach(entry -> response.addEntries(OriginalMessages.entry(entry)));
+                    entries.forEach(entry -> response.addEntries(OriginalProtos.entry(entry)));
                     return response.build();
                 });
     }
 
     @Override
-    public void removeFromWaitlist(RemoveFromWaitlistRequest request, StreamObserver<RemoveFromWaitlistResponse> to) {
+    public void removeFromWaitlist(
+            RemoveFromWaitlistRequest request, StreamObserver<RemoveFromWaitlistResponse> observer) {
         Replies.send(
-                to,
-                incoming ->
-                        waitlist.leave(incoming.call(request.getRequestId()), new WaitlistId(request.getWaitlistId())),
+                observer,
+                context ->
+                        waitlist.leave(context.call(request.getRequestId()), new WaitlistId(request.getWaitlistId())),
                 left -> RemoveFromWaitlistResponse.newBuilder()
                         .setMessage("Removed from waitlist")
                         .setId(left.id().value())
@@ -70,33 +73,34 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
     }
 
     @Override
-    public void notifyUsers(NotifyUsersRequest request, StreamObserver<NotifyUsersResponse> to) {
+    public void notifyUsers(NotifyUsersRequest request, StreamObserver<NotifyUsersResponse> observer) {
         Replies.send(
-                to,
-                incoming -> waitlist.tell(
-                        incoming.call(request.getRequestId()), new SeatId(request.getSeatId()), request.getMessage()),
-                told -> told.map(NotifyEndpoint::told).orElseGet(NotifyEndpoint::nobody));
+                observer,
+                context -> waitlist.notifyNext(
+                        context.call(request.getRequestId()), new SeatId(request.getSeatId()), request.getMessage()),
+                notified -> notified.map(NotifyEndpoint::notifiedResponse)
+                        .orElseGet(NotifyEndpoint::emptyWaitlistResponse));
     }
 
     @Override
-    public void watchNotifications(WatchNotificationsRequest request, StreamObserver<Notification> to) {
-        var stream = new NotificationStream((ServerCallStreamObserver<Notification>) to);
-        Replies.begin(
-                to,
-                incoming -> notices.listen(incoming.read(), request.getAfterId(), stream)
-                        .thenApply(result -> result.map(stream::by)));
+    public void watchNotifications(WatchNotificationsRequest request, StreamObserver<Notification> observer) {
+        var stream = new NotificationStream((ServerCallStreamObserver<Notification>) observer);
+        Replies.startStream(
+                observer,
+                context -> notices.listen(context.read(), request.getAfterId(), stream)
+                        .thenApply(result -> result.map(stream::attach)));
     }
 
-    private static NotifyUsersResponse told(Waitlist.Told told) {
+    private static NotifyUsersResponse notifiedResponse(Waitlist.NotifiedUser notified) {
         return NotifyUsersResponse.newBuilder()
                 .setNotified(true)
-                .setUserId(told.user().value())
-                .setStudentId(told.studentId())
-                .setMessage(told.message())
+                .setUserId(notified.user().value())
+                .setStudentId(notified.studentId())
+                .setMessage(notified.message())
                 .build();
     }
 
-    private static NotifyUsersResponse nobody() {
+    private static NotifyUsersResponse emptyWaitlistResponse() {
         return NotifyUsersResponse.newBuilder()
                 .setMessage("No users in waitlist for this seat")
                 .build();

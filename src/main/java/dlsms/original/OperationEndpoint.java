@@ -1,6 +1,6 @@
 package dlsms.original;
 
-import dlsms.feature.cluster.Operations;
+import dlsms.feature.cluster.WriteProbe;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.library.OperationRequest;
 import dlsms.wire.library.OperationResponse;
@@ -10,27 +10,27 @@ import io.grpc.stub.StreamObserver;
 /** Implements the original system's {@code library.OperationService}. */
 final class OperationEndpoint extends OperationServiceGrpc.OperationServiceImplBase {
 
-    private final Operations operations;
+    private final WriteProbe operations;
 
-    OperationEndpoint(Operations operations) {
+    OperationEndpoint(WriteProbe operations) {
         this.operations = operations;
     }
 
     @Override
-    public void submitOperation(OperationRequest request, StreamObserver<OperationResponse> to) {
+    public void submitOperation(OperationRequest request, StreamObserver<OperationResponse> observer) {
         Replies.send(
-                to,
-                incoming -> operations.probe(
-                        incoming.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
+                observer,
+                context -> operations.probe(
+                        context.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
                 answer -> {
                     var response = OperationResponse.newBuilder()
                             .setSuccess(answer.problem().isEmpty())
                             .setResult(answer.result())
                             .setLeaderId(answer.leader());
                     answer.problem()
-                            .ifPresent(why -> response.setReason(why.reason())
-                                    .putAllDetails(why.details())
-                                    .setWhy(why.text()));
+                            .ifPresent(problem -> response.setReason(problem.reason())
+                                    .putAllDetails(problem.details())
+                                    .setWhy(problem.text()));
                     return response.build();
                 });
     }

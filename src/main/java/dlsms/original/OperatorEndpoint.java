@@ -1,17 +1,17 @@
 package dlsms.original;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Times;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.cluster.BackupStreamApi;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.cluster.ClusterView;
 import dlsms.feature.cluster.Members;
+import dlsms.feature.cluster.OperatorServices;
 import dlsms.feature.cluster.Projections;
-import dlsms.feature.cluster.Retentions;
+import dlsms.feature.cluster.RetentionSettings;
 import dlsms.feature.cluster.StateTime;
-import dlsms.feature.cluster.Upkeep;
 import dlsms.feature.seats.Seats;
 import dlsms.integration.auth.TokenKeyFingerprints;
 import dlsms.service.Call;
@@ -58,17 +58,17 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     private final Backups backups;
     private final Accounts accounts;
     private final Members members;
-    private final Retentions retentions;
+    private final RetentionSettings retentions;
     private final Projections projections;
     private final StateTime time;
-    private final TokenKeyFingerprints prints;
+    private final TokenKeyFingerprints fingerprints;
 
-    OperatorEndpoint(Seats seats, Upkeep upkeep, Backups backups, Access access) {
-        this.prints = access.tokens().prints();
+    OperatorEndpoint(Seats seats, OperatorServices upkeep, Backups backups, Access access) {
+        this.fingerprints = access.tokens().fingerprints();
         this.cluster = upkeep.cluster();
         this.seats = seats;
         this.members = upkeep.members();
-        this.retentions = upkeep.retentions();
+        this.retentions = upkeep.retention();
         this.projections = upkeep.projections();
         this.time = upkeep.time();
         this.backups = backups;
@@ -76,68 +76,69 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     }
 
     @Override
-    public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> to) {
+    public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> observer) {
         Replies.send(
-                to,
-                incoming -> cluster.status(incoming.read(), request.getWithStateHash()),
-                status -> OriginalMessages.status(status).toBuilder()
-                        .addAllTokenSecrets(prints.own())
-                        .addAllTokenSecretsDiffer(prints.differing())
+                observer,
+                context -> cluster.status(context.read(), request.getWithStateHash()),
+                status -> OriginalProtos.status(status).toBuilder()
+                        .addAllTokenSecrets(fingerprints.local())
+                        .addAllTokenSecretsDiffer(fingerprints.mismatchedNodes())
                         .build());
     }
 
     @Override
-    public void tailLog(TailLogRequest request, StreamObserver<TailLogResponse> to) {
-        Replies.sendList(to, incoming -> cluster.tail(request.getCount()), lines -> {
+    public void tailLog(TailLogRequest request, StreamObserver<TailLogResponse> observer) {
+        Replies.sendList(observer, context -> cluster.tail(request.getCount()), lines -> {
             var response = TailLogResponse.newBuilder();
-            lines.forEach(line -> response.addLines(OriginalMessages.line(line)));
+            lines.forEach(line -> response.addLines(OriginalProtos.logLine(line)));
             return response.build();
         });
     }
 
     @Override
-    public void transferLeadership(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> to) {
+    public void transferLeadership(
+            TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> observer) {
         Replies.send(
-                to,
-                incoming -> cluster.transfer(incoming.read(), request.getTo()),
+                observer,
+                context -> cluster.transferLeadership(context.read(), request.getTo()),
                 leader -> TransferLeadershipResponse.newBuilder()
                         .setLeaderId(leader)
                         .build());
     }
 
     @Override
-    public void addSeat(AddSeatRequest request, StreamObserver<AddSeatResponse> to) {
-        var command = new SeatCommand.AddSeat(
+    public void addSeat(AddSeatRequest request, StreamObserver<AddSeatResponse> observer) {
+        var command = new LibraryCommand.AddSeat(
                 request.getBranch(),
                 request.getArea(),
                 request.getHasPower(),
                 request.getHasMonitor(),
                 request.getMaintenance());
         Replies.send(
-                to,
-                incoming -> seats.add(incoming.call(request.getRequestId()), command),
+                observer,
+                context -> seats.add(context.call(request.getRequestId()), command),
                 added -> AddSeatResponse.newBuilder()
-                        .setSeat(OriginalMessages.seat(added))
+                        .setSeat(OriginalProtos.seat(added))
                         .build());
     }
 
     @Override
-    public void addStaff(AddStaffRequest request, StreamObserver<AddStaffResponse> to) {
+    public void addStaff(AddStaffRequest request, StreamObserver<AddStaffResponse> observer) {
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
-                to,
-                incoming -> incoming.recentSignIn()
-                        .then(recent -> accounts.addStaff(incoming.call(request.getRequestId()), registration)),
+                observer,
+                context -> context.requireRecentSignIn()
+                        .then(recent -> accounts.addStaff(context.call(request.getRequestId()), registration)),
                 user -> AddStaffResponse.newBuilder()
                         .setUserId(user.id().value())
                         .build());
     }
 
     @Override
-    public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> to) {
+    public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> observer) {
         Replies.send(
-                to,
-                incoming -> time.setBack(incoming.call(request.getRequestId())),
+                observer,
+                context -> time.setBack(context.call(request.getRequestId())),
                 back -> SetTimeBackResponse.newBuilder()
                         .setTime(Times.format(back.now()))
                         .setAheadMillis(back.ahead().toMillis())
@@ -145,24 +146,25 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     }
 
     @Override
-    public void backup(BackupRequest request, StreamObserver<BackupPiece> to) {
-        BackupStreamApi.send(to, data -> BackupPiece.newBuilder().setData(data).build(), backups);
+    public void backup(BackupRequest request, StreamObserver<BackupPiece> observer) {
+        BackupStreamApi.send(
+                observer, data -> BackupPiece.newBuilder().setData(data).build(), backups);
     }
 
     @Override
-    public void listMembers(ListMembersRequest request, StreamObserver<ListMembersResponse> to) {
-        Replies.send(to, incoming -> members.list(), view -> {
+    public void listMembers(ListMembersRequest request, StreamObserver<ListMembersResponse> observer) {
+        Replies.send(observer, context -> members.list(), view -> {
             var response = ListMembersResponse.newBuilder().setLeaderId(view.leader());
-            view.members().forEach(member -> response.addMembers(OriginalMessages.member(member)));
+            view.members().forEach(member -> response.addMembers(OriginalProtos.member(member)));
             return response.build();
         });
     }
 
     @Override
-    public void changeMember(ChangeMemberRequest request, StreamObserver<ChangeMemberResponse> to) {
-        Replies.send(to, incoming -> change(incoming.read(), request), view -> {
+    public void changeMember(ChangeMemberRequest request, StreamObserver<ChangeMemberResponse> observer) {
+        Replies.send(observer, context -> change(context.read(), request), view -> {
             var response = ChangeMemberResponse.newBuilder();
-            view.members().forEach(member -> response.addMembers(OriginalMessages.member(member)));
+            view.members().forEach(member -> response.addMembers(OriginalProtos.member(member)));
             return response.build();
         });
     }
@@ -179,31 +181,32 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     }
 
     @Override
-    public void getRetention(GetRetentionRequest request, StreamObserver<GetRetentionResponse> to) {
+    public void getRetention(GetRetentionRequest request, StreamObserver<GetRetentionResponse> observer) {
         Replies.send(
-                to,
-                incoming -> retentions.get(incoming.read()),
+                observer,
+                context -> retentions.historyDays(context.read()),
                 days -> GetRetentionResponse.newBuilder().setDays(days).build());
     }
 
     @Override
-    public void setRetention(SetRetentionRequest request, StreamObserver<SetRetentionResponse> to) {
+    public void setRetention(SetRetentionRequest request, StreamObserver<SetRetentionResponse> observer) {
         Replies.send(
-                to,
-                incoming -> retentions.set(incoming.call(request.getRequestId()), request.getDays()),
+                observer,
+                context -> retentions.setHistoryDays(context.call(request.getRequestId()), request.getDays()),
                 days -> SetRetentionResponse.newBuilder().setDays(days).build());
     }
 
     @Override
-    public void rebuildProjection(RebuildProjectionRequest request, StreamObserver<RebuildProjectionResponse> to) {
+    public void rebuildProjection(
+            RebuildProjectionRequest request, StreamObserver<RebuildProjectionResponse> observer) {
         Replies.send(
-                to,
-                incoming -> projections.rebuild(request.getAdopt()),
+                observer,
+                context -> projections.rebuild(request.getAdopt()),
                 done -> RebuildProjectionResponse.getDefaultInstance());
     }
 
     @Override
-    public void verifyProjection(VerifyProjectionRequest request, StreamObserver<VerifyProjectionResponse> to) {
-        Replies.send(to, incoming -> projections.verify(request.getWholeHistory()), ProjectionMessages::report);
+    public void verifyProjection(VerifyProjectionRequest request, StreamObserver<VerifyProjectionResponse> observer) {
+        Replies.send(observer, context -> projections.verify(request.getWholeHistory()), ProjectionProtos::report);
     }
 }

@@ -2,8 +2,8 @@ package dlsms.original;
 
 import dlsms.feature.account.Access;
 import dlsms.feature.cluster.Backups;
-import dlsms.feature.cluster.Operations;
-import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.cluster.OperatorServices;
+import dlsms.feature.cluster.WriteProbe;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.reservations.ReservationList;
 import dlsms.feature.reservations.Reservations;
@@ -26,7 +26,7 @@ public final class OriginalApi {
             ReservationList reservationList,
             Waitlist waitlist,
             NoticeFeed notices,
-            Upkeep upkeep,
+            OperatorServices upkeep,
             Backups backups,
             Access access) {
         return List.of(
@@ -34,7 +34,7 @@ public final class OriginalApi {
                 new SeatEndpoint(seats),
                 new ReservationEndpoint(reservations, reservationList),
                 new NotifyEndpoint(waitlist, notices),
-                new OperationEndpoint(upkeep.operations()),
+                new OperationEndpoint(upkeep.probe()),
                 new OperatorEndpoint(seats, upkeep, backups, access));
     }
 
@@ -42,7 +42,7 @@ public final class OriginalApi {
      * Returns a {@code raft.RaftService} that offers only SubmitOperation, which the original system's clients call on
      * either port.
      */
-    public static BindableService probe(Operations operations) {
+    public static BindableService probe(WriteProbe operations) {
         return new RaftEndpoint(operations);
     }
 }

@@ -5,7 +5,7 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.value.Times;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -20,31 +20,31 @@ import java.util.Set;
 final class OriginalJson {
 
     /** Fields that the original system didn't have. They are omitted when unset. */
-    private static final Set<String> NEW = Set.of("notified_at");
+    private static final Set<String> ADDED_FIELDS = Set.of("notified_at");
 
     /** JSON names that differ from the protobuf field names. */
-    private static final Map<String, String> NAMES = Map.of("entries", "waitlist");
+    private static final Map<String, String> JSON_NAMES = Map.of("entries", "waitlist");
 
     private static final FormattingStyle SPACED = FormattingStyle.COMPACT.withSpaceAfterSeparators(true);
 
     private OriginalJson() {}
 
-    static String answer(Message answer) {
+    static String formatResponse(Message response) {
         var text = new StringWriter();
-        write(new JsonWriter(text), json -> fields(json, answer));
+        write(new JsonWriter(text), json -> writeFields(json, response));
         return text.toString();
     }
 
     /** Formats one server-sent event. The event's type is the name of the oneof field that is set. */
-    static String event(Message event) {
-        OneofDescriptor what = event.getDescriptorForType().getOneofs().getFirst();
-        FieldDescriptor type = event.getOneofFieldDescriptor(what);
+    static String formatEvent(Message event) {
+        OneofDescriptor oneof = event.getDescriptorForType().getOneofs().getFirst();
+        FieldDescriptor type = event.getOneofFieldDescriptor(oneof);
         var text = new StringWriter();
         var writer = new JsonWriter(text);
         writer.setFormattingStyle(SPACED);
         write(writer, json -> {
             json.name("type").value(type.getName());
-            fields(json, (Message) event.getField(type));
+            writeFields(json, (Message) event.getField(type));
         });
         Object id = event.getField(event.getDescriptorForType().findFieldByName("id"));
         return "id: " + id + "\ndata: " + text + "\n\n";
@@ -64,36 +64,36 @@ final class OriginalJson {
         }
     }
 
-    private static void fields(JsonWriter json, Message message) throws IOException {
+    private static void writeFields(JsonWriter json, Message message) throws IOException {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (NEW.contains(field.getName()) && !message.hasField(field)) {
+            if (ADDED_FIELDS.contains(field.getName()) && !message.hasField(field)) {
                 continue;
             }
             Object value = message.getField(field);
-            if (value instanceof Message within) {
-                fields(json, within);
+            if (value instanceof Message nested) {
+                writeFields(json, nested);
                 continue;
             }
-            json.name(NAMES.getOrDefault(field.getName(), field.getName()));
+            json.name(JSON_NAMES.getOrDefault(field.getName(), field.getName()));
             if (value instanceof List<?> list) {
-                list(json, list);
+                writeList(json, list);
             } else if (field.hasPresence() && !message.hasField(field)) {
                 json.nullValue();
             } else {
-                value(json, field.getName(), value);
+                writeValue(json, field.getName(), value);
             }
         }
     }
 
-    private static void list(JsonWriter json, List<?> list) throws IOException {
+    private static void writeList(JsonWriter json, List<?> list) throws IOException {
         json.beginArray();
         for (Object each : list) {
-            write(json, object -> fields(object, (Message) each));
+            write(json, object -> writeFields(object, (Message) each));
         }
         json.endArray();
     }
 
-    private static void value(JsonWriter json, String name, Object value) throws IOException {
+    private static void writeValue(JsonWriter json, String name, Object value) throws IOException {
         switch (value) {
             case String text
             when isTime(name) ->

@@ -23,16 +23,16 @@ public final class OriginalRoutes {
     /** The routes in order of precedence: the first one whose path matches handles the request. */
     private static final List<OriginalRoute> ALL = List.of(
             route("POST /auth/login", "AuthService/Login", 200)
-                    .needs("student_id and password are required", "student_id", "password"),
+                    .requiring("student_id and password are required", "student_id", "password"),
             route("POST /auth/register", "AuthService/Register", 201)
-                    .needs("student_id, password, and name are required", "student_id", "password", "name"),
+                    .requiring("student_id, password, and name are required", "student_id", "password", "name"),
             route("GET /seats", "SeatService/GetSeats", 200).withDefault("available_only", "true"),
             route("GET /seats/{seat_id}", "SeatService/GetSeat", 200),
             route("GET /seats/{seat_id}/availability", "SeatService/CheckAvailability", 200)
-                    .needs("start_time and end_time are required", "start_time", "end_time"),
+                    .requiring("start_time and end_time are required", "start_time", "end_time"),
             route("GET /branches", "SeatService/GetBranches", 200),
             route("POST /reservations", "ReservationService/CreateReservation", 201)
-                    .needs(
+                    .requiring(
                             "user_id, seat_id, start_time, and end_time are required",
                             "seat_id",
                             "start_time",
@@ -54,7 +54,8 @@ public final class OriginalRoutes {
     }
 
     public static List<Route> all(DirectCalls calls) {
-        var routes = new OriginalRoutes(MethodCaller.of(calls, OriginalJson::answer, OriginalJson::event));
+        var routes =
+                new OriginalRoutes(MethodCaller.of(calls, OriginalJson::formatResponse, OriginalJson::formatEvent));
         return ALL.stream()
                 .map(each -> new Route(each.binding(), (context, path) -> routes.call(each, context, path)))
                 .toList();
@@ -64,23 +65,28 @@ public final class OriginalRoutes {
      * A REST route of the original system.
      *
      * @param status the HTTP status of a successful response
-     * @param needed the required fields; if any is missing, the request is refused with the message {@code refusal}
+     * @param requiredFields the required fields; if any is missing, the request is refused with the message
+     *     {@code refusal}
      * @param defaults the default values for omitted fields
      */
     private record OriginalRoute(
-            HttpBinding binding, int status, List<String> needed, String refusal, Map<String, String> defaults) {
+            HttpBinding binding,
+            int status,
+            List<String> requiredFields,
+            String missingFieldsMessage,
+            Map<String, String> defaults) {
 
-        OriginalRoute needs(String text, String... fields) {
+        OriginalRoute requiring(String text, String... fields) {
             return new OriginalRoute(binding, status, List.of(fields), text, defaults);
         }
 
         OriginalRoute withDefault(String field, String value) {
-            return new OriginalRoute(binding, status, needed, refusal, Map.of(field, value));
+            return new OriginalRoute(binding, status, requiredFields, missingFieldsMessage, Map.of(field, value));
         }
 
-        boolean lacksAny(Message.Builder request) {
+        boolean isMissingRequiredField(Message.Builder request) {
             Descriptor type = request.getDescriptorForType();
-            return needed.stream()
+            return requiredFields.stream()
                     .map(type::findFieldByName)
                     .anyMatch(field -> request.getField(field).equals(field.getDefaultValue()));
         }
@@ -105,13 +111,13 @@ public final class OriginalRoutes {
     private Message request(OriginalRoute route, RoutingContext context, Map<String, String> path) {
         Message.Builder request = methods.emptyRequest(route.binding());
         route.defaults().forEach((name, value) -> set(request, name, value));
-        RequestReader.lenient(request).body(context, route.binding());
+        RequestReader.lenient(request).readBody(context, route.binding());
         context.queryParams()
                 .names()
                 .forEach(name -> set(
                         request,
                         name,
-                        FieldValues.ofQuery(name, context.queryParams().get(name))));
+                        FieldValues.restorePlusSign(name, context.queryParams().get(name))));
         path.forEach((field, text) -> set(request, field, text));
         set(
                 request,
@@ -120,8 +126,8 @@ public final class OriginalRoutes {
                         .orElse(""));
         // Ignore any user_id in the request: the user is always the caller.
         field(request, "user_id").ifPresent(request::clearField);
-        if (route.lacksAny(request)) {
-            throw new BadInputException("", route.refusal());
+        if (route.isMissingRequiredField(request)) {
+            throw new BadInputException("", route.missingFieldsMessage());
         }
         return request.build();
     }
@@ -132,7 +138,7 @@ public final class OriginalRoutes {
         }
         field(request, name).ifPresent(field -> {
             boolean isFlag = field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN;
-            request.setField(field, isFlag ? text.equals("true") : FieldValues.read(field, name, text));
+            request.setField(field, isFlag ? text.equals("true") : FieldValues.parse(field, name, text));
         });
     }
 

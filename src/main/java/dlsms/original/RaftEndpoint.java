@@ -1,6 +1,6 @@
 package dlsms.original;
 
-import dlsms.feature.cluster.Operations;
+import dlsms.feature.cluster.WriteProbe;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.raft.OperationRequest;
 import dlsms.wire.raft.OperationResponse;
@@ -17,18 +17,18 @@ import io.grpc.stub.StreamObserver;
  */
 final class RaftEndpoint implements BindableService {
 
-    private final Operations operations;
+    private final WriteProbe operations;
 
-    RaftEndpoint(Operations operations) {
+    RaftEndpoint(WriteProbe operations) {
         this.operations = operations;
     }
 
     @Override
     public ServerServiceDefinition bindService() {
         var submit = RaftServiceGrpc.getSubmitOperationMethod();
-        var whole = RaftServiceGrpc.getServiceDescriptor();
-        var service = ServiceDescriptor.newBuilder(whole.getName())
-                .setSchemaDescriptor(whole.getSchemaDescriptor())
+        var fullService = RaftServiceGrpc.getServiceDescriptor();
+        var service = ServiceDescriptor.newBuilder(fullService.getName())
+                .setSchemaDescriptor(fullService.getSchemaDescriptor())
                 .addMethod(submit)
                 .build();
         return ServerServiceDefinition.builder(service)
@@ -36,20 +36,20 @@ final class RaftEndpoint implements BindableService {
                 .build();
     }
 
-    private void submitOperation(OperationRequest request, StreamObserver<OperationResponse> to) {
+    private void submitOperation(OperationRequest request, StreamObserver<OperationResponse> observer) {
         Replies.send(
-                to,
-                incoming -> operations.probe(
-                        incoming.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
+                observer,
+                context -> operations.probe(
+                        context.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
                 answer -> {
                     var response = OperationResponse.newBuilder()
                             .setSuccess(answer.problem().isEmpty())
                             .setResult(answer.result())
                             .setLeaderId(answer.leader());
                     answer.problem()
-                            .ifPresent(why -> response.setReason(why.reason())
-                                    .putAllDetails(why.details())
-                                    .setWhy(why.text()));
+                            .ifPresent(problem -> response.setReason(problem.reason())
+                                    .putAllDetails(problem.details())
+                                    .setWhy(problem.text()));
                     return response.build();
                 });
     }

@@ -1,7 +1,7 @@
 package dlsms.original;
 
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import dlsms.feature.reservations.ReservationList;
 import dlsms.feature.reservations.Reservations;
 import dlsms.service.grpc.Replies;
@@ -34,91 +34,94 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
     }
 
     @Override
-    public void createReservation(CreateReservationRequest request, StreamObserver<CreateReservationResponse> to) {
+    public void createReservation(
+            CreateReservationRequest request, StreamObserver<CreateReservationResponse> observer) {
         Replies.send(
-                to,
-                incoming -> reservations.reserve(
-                        incoming.call(request.getRequestId()),
-                        incoming.user(request.getUserId()),
+                observer,
+                context -> reservations.reserve(
+                        context.call(request.getRequestId()),
+                        context.user(request.getUserId()),
                         new SeatId(request.getSeatId()),
                         request.getStartTime(),
                         request.getEndTime()),
                 reserved -> CreateReservationResponse.newBuilder()
-                        .setReservation(OriginalMessages.reservation(reserved))
+                        .setReservation(OriginalProtos.reservation(reserved))
                         .build());
     }
 
     @Override
-    public void getReservation(GetReservationRequest request, StreamObserver<GetReservationResponse> to) {
+    public void getReservation(GetReservationRequest request, StreamObserver<GetReservationResponse> observer) {
         Replies.send(
-                to,
-                incoming -> reservations.get(incoming.read(), new ReservationId(request.getReservationId())),
+                observer,
+                context -> reservations.get(context.read(), new ReservationId(request.getReservationId())),
                 found -> GetReservationResponse.newBuilder()
-                        .setReservation(OriginalMessages.detail(found))
+                        .setReservation(OriginalProtos.detail(found))
                         .build());
     }
 
     @Override
-    public void checkIn(CheckInRequest request, StreamObserver<CheckInResponse> to) {
+    public void checkIn(CheckInRequest request, StreamObserver<CheckInResponse> observer) {
         Replies.send(
-                to,
-                incoming -> reservations.checkIn(
-                        incoming.call(request.getRequestId()), new ReservationId(request.getReservationId())),
+                observer,
+                context -> reservations.checkIn(
+                        context.call(request.getRequestId()), new ReservationId(request.getReservationId())),
                 checkedIn -> CheckInResponse.newBuilder()
-                        .setReservation(OriginalMessages.reservation(checkedIn))
+                        .setReservation(OriginalProtos.reservation(checkedIn))
                         .build());
     }
 
     @Override
-    public void extendReservation(ExtendReservationRequest request, StreamObserver<ExtendReservationResponse> to) {
+    public void extendReservation(
+            ExtendReservationRequest request, StreamObserver<ExtendReservationResponse> observer) {
         Replies.send(
-                to,
-                incoming -> reservations.changeEnd(
-                        incoming.call(request.getRequestId()),
+                observer,
+                context -> reservations.changeEnd(
+                        context.call(request.getRequestId()),
                         new ReservationId(request.getReservationId()),
                         request.getEndTime()),
                 extended -> ExtendReservationResponse.newBuilder()
-                        .setReservation(OriginalMessages.reservation(extended))
+                        .setReservation(OriginalProtos.reservation(extended))
                         .build());
     }
 
     @Override
-    public void cancelReservation(CancelReservationRequest request, StreamObserver<CancelReservationResponse> to) {
+    public void cancelReservation(
+            CancelReservationRequest request, StreamObserver<CancelReservationResponse> observer) {
         Replies.send(
-                to,
-                incoming -> reservations.cancel(
-                        incoming.call(request.getRequestId()), new ReservationId(request.getReservationId())),
+                observer,
+                context -> reservations.cancel(
+                        context.call(request.getRequestId()), new ReservationId(request.getReservationId())),
                 cancelled -> CancelReservationResponse.newBuilder()
-                        .setReservation(OriginalMessages.reservation(cancelled))
+                        .setReservation(OriginalProtos.reservation(cancelled))
                         .build());
     }
 
     @Override
     public void getUserReservations(
-            GetUserReservationsRequest request, StreamObserver<GetUserReservationsResponse> to) {
+            GetUserReservationsRequest request, StreamObserver<GetUserReservationsResponse> observer) {
         Replies.sendList(
-                to,
-                incoming -> reservations.ofUser(
-                        incoming.read(),
-                        incoming.user(request.getUserId()),
+                observer,
+                context -> reservations.listForUser(
+                        context.read(),
+                        context.user(request.getUserId()),
                         request.getStatus(),
                         request.getUpcomingOnly()),
                 found -> {
                     var response = GetUserReservationsResponse.newBuilder().setCount(found.size());
-                    found.forEach(each -> response.addReservations(OriginalMessages.detail(each)));
+                    found.forEach(each -> response.addReservations(OriginalProtos.detail(each)));
                     return response.build();
                 });
     }
 
     @Override
-    public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> to) {
-        int limit = request.getLimit() == 0 ? ReservationList.LIMIT_USUAL : request.getLimit();
+    public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> observer) {
+        int limit = request.getLimit() == 0 ? ReservationList.LIMIT_DEFAULT : request.getLimit();
         Replies.sendList(
-                to,
-                incoming -> reservationList.newest(incoming.read(), request.getStatus(), limit, request.getOffset()),
+                observer,
+                context -> reservationList.newest(context.read(), request.getStatus(), limit, request.getOffset()),
                 found -> ListReservationsResponse.newBuilder()
                         .addAllReservations(
-                                found.stream().map(OriginalMessages::detail).toList())
+                                found.stream().map(OriginalProtos::detail).toList())
                         .setCount(found.size())
                         .setLimit(limit)
                         .setOffset(request.getOffset())

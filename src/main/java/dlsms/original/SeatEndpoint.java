@@ -1,9 +1,9 @@
 package dlsms.original;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.Times;
 import dlsms.feature.seats.SeatTimes;
 import dlsms.feature.seats.Seats;
 import dlsms.service.grpc.IdentityCache;
@@ -31,52 +31,53 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
     private static final int CACHE_SIZE = 16;
 
     private final Seats seats;
-    private final IdentityCache<List<Seats.SeatView>, GetSeatsResponse> lists =
-            new IdentityCache<>(CACHE_SIZE, SeatEndpoint::list);
+    private final IdentityCache<List<Seats.SeatView>, GetSeatsResponse> responseCache =
+            new IdentityCache<>(CACHE_SIZE, SeatEndpoint::toResponse);
 
     SeatEndpoint(Seats seats) {
         this.seats = seats;
     }
 
     @Override
-    public void getSeats(GetSeatsRequest request, StreamObserver<GetSeatsResponse> to) {
+    public void getSeats(GetSeatsRequest request, StreamObserver<GetSeatsResponse> observer) {
         Replies.sendList(
-                to,
-                incoming -> seats.find(incoming.read(), filter(request), request.getStartTime(), request.getEndTime()),
-                lists::of);
+                observer,
+                context -> seats.find(context.read(), filter(request), request.getStartTime(), request.getEndTime()),
+                responseCache::get);
     }
 
-    private static GetSeatsResponse list(List<Seats.SeatView> found) {
+    private static GetSeatsResponse toResponse(List<Seats.SeatView> found) {
         var response = GetSeatsResponse.newBuilder().setCount(found.size());
-        found.forEach(view -> response.addSeats(OriginalMessages.seat(view)));
+        found.forEach(view -> response.addSeats(OriginalProtos.seat(view)));
         return response.build();
     }
 
     @Override
-    public void getSeat(GetSeatRequest request, StreamObserver<GetSeatResponse> to) {
+    public void getSeat(GetSeatRequest request, StreamObserver<GetSeatResponse> observer) {
         Replies.send(
-                to,
-                incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())),
+                observer,
+                context -> seats.get(context.read(), new SeatId(request.getSeatId())),
                 view -> GetSeatResponse.newBuilder()
-                        .setSeat(OriginalMessages.seat(view))
+                        .setSeat(OriginalProtos.seat(view))
                         .addAllUpcomingReservations(upcoming(view))
                         .build());
     }
 
     @Override
-    public void checkAvailability(CheckAvailabilityRequest request, StreamObserver<CheckAvailabilityResponse> to) {
+    public void checkAvailability(
+            CheckAvailabilityRequest request, StreamObserver<CheckAvailabilityResponse> observer) {
         Replies.send(
-                to,
-                incoming -> seats.availability(
-                        incoming.read(), new SeatId(request.getSeatId()), request.getStartTime(), request.getEndTime()),
+                observer,
+                context -> seats.availability(
+                        context.read(), new SeatId(request.getSeatId()), request.getStartTime(), request.getEndTime()),
                 SeatEndpoint::availability);
     }
 
     @Override
-    public void getBranches(GetBranchesRequest request, StreamObserver<GetBranchesResponse> to) {
-        Replies.sendList(to, incoming -> seats.branches(incoming.read()), branches -> {
+    public void getBranches(GetBranchesRequest request, StreamObserver<GetBranchesResponse> observer) {
+        Replies.sendList(observer, context -> seats.branches(context.read()), branches -> {
             var response = GetBranchesResponse.newBuilder();
-            branches.forEach(branch -> response.addBranches(OriginalMessages.branch(branch)));
+            branches.forEach(branch -> response.addBranches(OriginalProtos.branch(branch)));
             return response.build();
         });
     }
@@ -99,18 +100,18 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
                 .setStartTime(found.window().map(Slot::start).map(Times::format).orElse(""))
                 .setEndTime(found.window().map(Slot::end).map(Times::format).orElse(""))
                 .addAllConflicts(found.conflicts().stream()
-                        .map(each -> OriginalMessages.taken(each.slot(), each.status()))
+                        .map(each -> OriginalProtos.takenTime(each.slot(), each.status()))
                         .toList())
                 .build();
     }
 
     private static List<TakenTime> upcoming(Seats.SeatView view) {
         return view.times().orElseThrow().taken().stream()
-                .filter(taken -> taken.why().isReservation())
+                .filter(taken -> taken.reason().isReservation())
                 .limit(UPCOMING_MAX)
-                .map(taken -> OriginalMessages.taken(
+                .map(taken -> OriginalProtos.takenTime(
                         taken.slot(),
-                        taken.why() == SeatTimes.Why.PRESENT
+                        taken.reason() == SeatTimes.Reason.PRESENT
                                 ? Reservation.Status.CHECKED_IN
                                 : Reservation.Status.CONFIRMED))
                 .toList();

@@ -7,16 +7,16 @@ import java.util.PriorityQueue;
 /** The scheduled actions of the simulated users, ordered by time. Not thread-safe. */
 final class Agenda {
 
-    private record Item(Instant time, long number, Runnable action) {}
+    private record Item(Instant time, long sequence, Runnable action) {}
 
     private final PriorityQueue<Item> items =
-            new PriorityQueue<>(Comparator.comparing(Item::time).thenComparing(Item::number));
+            new PriorityQueue<>(Comparator.comparing(Item::time).thenComparing(Item::sequence));
 
-    private long added;
+    private long nextSequence;
 
-    void at(Instant time, Runnable action) {
-        added += 1;
-        items.add(new Item(time, added, action));
+    void schedule(Instant time, Runnable action) {
+        nextSequence += 1;
+        items.add(new Item(time, nextSequence, action));
     }
 
     /** Runs all actions that are due by {@code now}, including any due actions that they schedule. */

@@ -1,6 +1,6 @@
 package dlsms.sample;
 
-import dlsms.sample.Visit.Fate;
+import dlsms.sample.Visit.Outcome;
 import dlsms.sample.Visit.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,24 +30,24 @@ final class DayPlan {
     static final Duration AHEAD_MAX = Duration.ofHours(30);
 
     private static final Duration STEP = Duration.ofMinutes(15);
-    private static final int STEPS_MIN = 3;
+    private static final int STAY_STEPS_MIN = 3;
 
     /** The demand for each hour of the day, in percent of the peak. */
-    private static final int[] BY_HOUR = {
+    private static final int[] DEMAND_BY_HOUR = {
         10, 7, 5, 4, 4, 4, 6, 14, 34, 58, 78, 92, 100, 100, 93, 84, 74, 62, 50, 42, 34, 27, 20, 14
     };
 
     /** The relative demand for each weekday in percent, starting with Monday. */
-    private static final int[] BY_WEEKDAY = {97, 104, 100, 95, 80, 52, 58};
+    private static final int[] DEMAND_BY_WEEKDAY = {97, 104, 100, 95, 80, 52, 58};
 
     private final LocalDate day;
     private final Random random;
-    private final double mood;
+    private final double demandFactor;
     private final List<Integer> people;
     private final List<Visit> visits = new ArrayList<>();
 
     /** The schedule of one seat. Each seat's day starts at a different time of night, so that stays overlap. */
-    private final class Use {
+    private final class SeatTimeline {
 
         private final Place place;
         private final Instant until;
@@ -55,7 +55,7 @@ final class DayPlan {
         private Instant takenUntil;
         private Instant bookableFrom = Instant.MIN; // until then, a no-show or cancellation blocks the seat
 
-        Use(Place place) {
+        SeatTimeline(Place place) {
             int minutes = 15 * Math.floorMod(place.desk().label().hashCode() * 7, 24);
             this.place = place;
             this.from = day.atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
@@ -67,8 +67,8 @@ final class DayPlan {
     private DayPlan(LocalDate day) {
         this.day = day;
         this.random = new Random(day.toEpochDay() * 0x9E3779B97F4A7C15L);
-        this.mood = .92 + .14 * random.nextDouble();
-        this.people = IntStream.range(0, People.REGULARS).boxed().collect(Collectors.toList());
+        this.demandFactor = .92 + .14 * random.nextDouble();
+        this.people = IntStream.range(0, SampleStudents.REGULAR_COUNT).boxed().collect(Collectors.toList());
         Collections.shuffle(people, random);
     }
 
@@ -76,7 +76,7 @@ final class DayPlan {
     static Stream<Visit> visits(List<Place> places, LocalDate first, LocalDate last) {
         return first.datesUntil(last.plusDays(1)).flatMap(day -> {
             var plan = new DayPlan(day);
-            Rooms.ALL.forEach(room -> plan.fill(room, places));
+            Rooms.ALL.forEach(room -> plan.planRoom(room, places));
             return plan.visits.stream().filter(visit -> visit.place().seat() > 0);
         });
     }
@@ -86,29 +86,31 @@ final class DayPlan {
     }
 
     /** Plans the visits of one room, adding enough visitors every 15 minutes to meet the demand. */
-    private void fill(Room room, List<Place> places) {
-        List<Use> uses = places.stream()
+    private void planRoom(Room room, List<Place> places) {
+        List<SeatTimeline> timelines = places.stream()
                 .filter(place -> place.room() == room && !place.desk().isClosed())
                 .filter(place -> !isLeftFree(place))
-                .map(Use::new)
+                .map(SeatTimeline::new)
                 .toList();
         Instant end = day.plusDays(1).atTime(6, 0).atZone(ZONE).toInstant();
         for (Instant time = day.atStartOfDay(ZONE).toInstant(); time.isBefore(end); time = time.plus(STEP)) {
             Instant now = time;
-            List<Use> today = uses.stream()
-                    .filter(use -> !now.isBefore(use.from) && now.isBefore(use.until))
+            List<SeatTimeline> today = timelines.stream()
+                    .filter(timeline -> !now.isBefore(timeline.from) && now.isBefore(timeline.until))
                     .toList();
-            List<Use> free =
-                    today.stream().filter(use -> !use.takenUntil.isAfter(now)).collect(Collectors.toList());
+            List<SeatTimeline> free = today.stream()
+                    .filter(timeline -> !timeline.takenUntil.isAfter(now))
+                    .collect(Collectors.toList());
             Collections.shuffle(free, random);
             if (random.nextInt(3) == 0) { // prefer window seats
-                free.sort(Comparator.comparing(use -> !use.place.desk().isAtWindow()));
+                free.sort(
+                        Comparator.comparing(timeline -> !timeline.place.desk().isAtWindow()));
             }
             long wanted = Math.round(demand(room, now) * today.size() + (random.nextDouble() - .5) * .9);
             free.stream()
-                    .filter(use -> stepsLeft(use, now, STEPS_MIN) == STEPS_MIN)
+                    .filter(timeline -> stepsLeft(timeline, now, STAY_STEPS_MIN) == STAY_STEPS_MIN)
                     .limit(Math.max(0, wanted - (today.size() - free.size())))
-                    .forEach(use -> add(use, now));
+                    .forEach(timeline -> addVisit(timeline, now));
         }
     }
 
@@ -124,46 +126,47 @@ final class DayPlan {
     private double demand(Room room, Instant moment) {
         LocalDateTime time = LocalDateTime.ofInstant(moment, ZONE);
         int hour = time.getHour();
-        double percent = BY_HOUR[hour] + (BY_HOUR[(hour + 1) % 24] - BY_HOUR[hour]) * time.getMinute() / 60.0;
-        double ofPeak = percent / 100 * BY_WEEKDAY[time.getDayOfWeek().ordinal()] / 100 * mood;
-        return room.use().peak() * ofPeak;
+        double percent = DEMAND_BY_HOUR[hour]
+                + (DEMAND_BY_HOUR[(hour + 1) % 24] - DEMAND_BY_HOUR[hour]) * time.getMinute() / 60.0;
+        double ofPeak = percent / 100 * DEMAND_BY_WEEKDAY[time.getDayOfWeek().ordinal()] / 100 * demandFactor;
+        return room.occupancy().peak() * ofPeak;
     }
 
     /** Returns the number of 15-minute steps for which a visitor can stay, up to {@code max}. */
-    private int stepsLeft(Use use, Instant start, int max) {
+    private int stepsLeft(SeatTimeline timeline, Instant start, int max) {
         return (int) Stream.iterate(start, time -> time.plus(STEP))
                 .limit(max)
-                .takeWhile(time -> time.isBefore(use.until)
-                        && use.place.room().building().isOpen(LocalDateTime.ofInstant(time, ZONE)))
+                .takeWhile(time -> time.isBefore(timeline.until)
+                        && timeline.place.room().building().isOpen(LocalDateTime.ofInstant(time, ZONE)))
                 .count();
     }
 
-    private void add(Use use, Instant start) {
-        Instant end = start.plus(STEP.multipliedBy(stepsLeft(use, start, 6 + 2 * random.nextInt(8))));
-        String studentId = People.studentId(people.get(visits.size() % people.size()));
-        Instant booked = booked(use, start);
+    private void addVisit(SeatTimeline timeline, Instant start) {
+        Instant end = start.plus(STEP.multipliedBy(stepsLeft(timeline, start, 6 + 2 * random.nextInt(8))));
+        String studentId = SampleStudents.studentId(people.get(visits.size() % people.size()));
+        Instant booked = bookingTime(timeline, start);
         // No-shows and cancellations are more likely for reservations made well in advance and for group rooms.
-        int dice = Duration.between(booked, start).toHours() < 1
+        int roll = Duration.between(booked, start).toHours() < 1
                 ? 100
-                : random.nextInt(use.place.desk().people() > 1 ? 60 : 100);
-        if (dice < 10) {
+                : random.nextInt(timeline.place.desk().capacity() > 1 ? 60 : 100);
+        if (roll < 10) {
             Instant released = start.plus(STEP);
-            visits.add(new Visit(studentId, use.place, start, end, Fate.NO_SHOW, booked, released));
-            use.takenUntil = released.plus(STEP);
-            use.bookableFrom = released.plusSeconds(60);
-        } else if (dice < 21) {
+            visits.add(new Visit(studentId, timeline.place, start, end, Outcome.NO_SHOW, booked, released));
+            timeline.takenUntil = released.plus(STEP);
+            timeline.bookableFrom = released.plusSeconds(60);
+        } else if (roll < 21) {
             Instant cancelled = start.minusSeconds(
                     random.nextLong(600, Duration.between(booked, start).toSeconds()));
-            visits.add(new Visit(studentId, use.place, start, end, Fate.CANCELLED, booked, cancelled));
-            use.bookableFrom = cancelled.plusSeconds(60);
+            visits.add(new Visit(studentId, timeline.place, start, end, Outcome.CANCELLED, booked, cancelled));
+            timeline.bookableFrom = cancelled.plusSeconds(60);
         } else {
-            Instant came = start.plusSeconds(random.nextInt(30, 600));
-            Instant begins = booked.equals(start) ? came.truncatedTo(ChronoUnit.MINUTES) : start;
+            Instant arrival = start.plusSeconds(random.nextInt(30, 600));
+            Instant begins = booked.equals(start) ? arrival.truncatedTo(ChronoUnit.MINUTES) : start;
             visits.add(
                     booked.equals(start)
-                            ? new Visit(studentId, use.place, begins, end, Fate.COMPLETED, begins, begins)
-                            : new Visit(studentId, use.place, start, end, Fate.COMPLETED, booked, came));
-            use.takenUntil = end;
+                            ? new Visit(studentId, timeline.place, begins, end, Outcome.COMPLETED, begins, begins)
+                            : new Visit(studentId, timeline.place, start, end, Outcome.COMPLETED, booked, arrival));
+            timeline.takenUntil = end;
         }
     }
 
@@ -171,13 +174,13 @@ final class DayPlan {
      * Picks the time at which a reservation is made. Some users just sit down, some reserve on their way, and most
      * reserve hours in advance.
      */
-    private Instant booked(Use use, Instant start) {
-        int dice = random.nextInt(100);
-        if (dice < 15 && use.place.desk().people() == 1) {
+    private Instant bookingTime(SeatTimeline timeline, Instant start) {
+        int roll = random.nextInt(100);
+        if (roll < 15 && timeline.place.desk().capacity() == 1) {
             return start;
         }
         Instant wanted = start.minusSeconds(
-                dice < 30 ? random.nextLong(600, 10_800) : random.nextLong(10_800, AHEAD_MAX.toSeconds()));
-        return wanted.isBefore(use.bookableFrom) ? use.bookableFrom : wanted;
+                roll < 30 ? random.nextLong(600, 10_800) : random.nextLong(10_800, AHEAD_MAX.toSeconds()));
+        return wanted.isBefore(timeline.bookableFrom) ? timeline.bookableFrom : wanted;
     }
 }

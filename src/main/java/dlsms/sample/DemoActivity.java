@@ -1,6 +1,6 @@
 package dlsms.sample;
 
-import dlsms.sample.Steps.Held;
+import dlsms.sample.StudentActions.HeldReservation;
 import dlsms.wire.v1.WaitlistEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,80 +21,83 @@ import java.util.stream.Stream;
 final class DemoActivity {
 
     /** The duration of the initial fast phase, when somebody is most likely to be watching. */
-    private static final Duration BRISK_FOR = Duration.ofMinutes(20);
+    private static final Duration FAST_PHASE_DURATION = Duration.ofMinutes(20);
 
-    private static final int BRISK_SECONDS = 8;
+    private static final int FAST_INTERVAL_SECONDS = 8;
 
     /**
      * The interval between seat changes after the initial fast phase. A faster pace would fill the reports with short
      * stays.
      */
-    private static final int CALM_SECONDS = 50;
+    private static final int SLOW_INTERVAL_SECONDS = 50;
 
     /** The minimum remaining time for which a simulated user takes over a seat. */
-    private static final Duration STAY_MIN = Duration.ofMinutes(25);
+    private static final Duration REMAINING_STAY_MIN = Duration.ofMinutes(25);
 
-    private final Steps steps;
+    private final StudentActions actions;
     private final Agenda agenda;
     private final Random random = new Random();
-    private final List<Held> seated = new ArrayList<>();
-    private int turn;
-    private int beats;
+    private final List<HeldReservation> seated = new ArrayList<>();
+    private int nextPersonIndex;
+    private int ticks;
 
-    DemoActivity(Steps steps, Agenda agenda) {
-        this.steps = steps;
+    DemoActivity(StudentActions actions, Agenda agenda) {
+        this.actions = actions;
         this.agenda = agenda;
     }
 
     void begin() {
         Instant now = now();
-        agenda.at(now, () -> beat(now.plus(BRISK_FOR)));
+        agenda.schedule(now, () -> tick(now.plus(FAST_PHASE_DURATION)));
     }
 
-    void seated(Held held) {
-        seated.add(held);
+    void seated(HeldReservation reservation) {
+        seated.add(reservation);
     }
 
     /** Returns a simulated user who has no planned visits and currently no seat in this room. */
     String nextPerson() {
-        return Stream.generate(() -> People.studentId(People.REGULARS + turn++ % (People.ALL - People.REGULARS)))
-                .filter(studentId ->
-                        seated.stream().noneMatch(held -> held.studentId().equals(studentId)))
+        return Stream.generate(() -> SampleStudents.studentId(SampleStudents.REGULAR_COUNT
+                        + nextPersonIndex++ % (SampleStudents.TOTAL_COUNT - SampleStudents.REGULAR_COUNT)))
+                .filter(studentId -> seated.stream()
+                        .noneMatch(reservation -> reservation.studentId().equals(studentId)))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private void beat(Instant briskUntil) {
+    private void tick(Instant fastUntil) {
         Instant now = now();
-        seated.removeIf(held -> !held.end().isAfter(now));
-        leaver(now).ifPresent(held -> {
-            seated.remove(held);
-            if (beats % 4 == 0) {
-                handOver(held, now);
+        seated.removeIf(reservation -> !reservation.end().isAfter(now));
+        nextToLeave(now).ifPresent(reservation -> {
+            seated.remove(reservation);
+            if (ticks % 4 == 0) {
+                handOver(reservation, now);
             } else {
-                steps.leave(held);
-                agenda.at(now.plusSeconds(random.nextInt(12, 40)), () -> take(nextPerson(), held));
+                actions.checkOut(reservation);
+                agenda.schedule(now.plusSeconds(random.nextInt(12, 40)), () -> takeOver(nextPerson(), reservation));
             }
         });
-        beats += 1;
-        agenda.at(now.plusSeconds(now.isBefore(briskUntil) ? BRISK_SECONDS : CALM_SECONDS), () -> beat(briskUntil));
+        ticks += 1;
+        agenda.schedule(
+                now.plusSeconds(now.isBefore(fastUntil) ? FAST_INTERVAL_SECONDS : SLOW_INTERVAL_SECONDS),
+                () -> tick(fastUntil));
     }
 
     /**
      * Picks the next simulated user to leave. Prefers a seat that a real user is waiting for, so that the real user
      * gets an offer.
      */
-    private Optional<Held> leaver(Instant now) {
-        Set<Integer> wanted = steps.waiting().stream()
-                .filter(entry -> !People.isOne(entry.getStudentId()) && !entry.hasNotifyTime())
+    private Optional<HeldReservation> nextToLeave(Instant now) {
+        Set<Integer> wanted = actions.waitlist().stream()
+                .filter(entry -> !SampleStudents.isSimulated(entry.getStudentId()) && !entry.hasNotifyTime())
                 .map(WaitlistEntry::getSeatId)
                 .collect(Collectors.toSet());
         Collections.shuffle(seated, random);
         return seated.stream()
-                .filter(held -> wanted.contains(held.seat()))
+                .filter(reservation -> wanted.contains(reservation.seat()))
                 .findFirst()
                 .or(() -> seated.stream()
-                        .filter(held -> held.end().isAfter(now.plus(STAY_MIN)))
+                        .filter(reservation -> reservation.end().isAfter(now.plus(REMAINING_STAY_MIN)))
                         .findFirst());
     }
 
@@ -102,21 +105,22 @@ final class DemoActivity {
      * Simulates a waitlist handover: a user waits for the seat, gets an offer when its holder leaves, and takes the
      * seat shortly afterwards.
      */
-    private void handOver(Held held, Instant now) {
+    private void handOver(HeldReservation reservation, Instant now) {
         String waiter = nextPerson();
-        Optional<WaitlistEntry> entry = steps.waitFor(waiter, held.seat(), now.plusSeconds(5), held.end());
-        agenda.at(now.plusSeconds(6), () -> steps.leave(held));
-        agenda.at(now.plusSeconds(random.nextInt(40, 60)), () -> {
-            take(waiter, held);
-            entry.ifPresent(steps::stopWaiting);
+        Optional<WaitlistEntry> entry =
+                actions.joinWaitlist(waiter, reservation.seat(), now.plusSeconds(5), reservation.end());
+        agenda.schedule(now.plusSeconds(6), () -> actions.checkOut(reservation));
+        agenda.schedule(now.plusSeconds(random.nextInt(40, 60)), () -> {
+            takeOver(waiter, reservation);
+            entry.ifPresent(actions::leaveWaitlist);
         });
     }
 
-    private void take(String studentId, Held left) {
-        steps.sitDown(studentId, left.seat(), left.end()).ifPresent(seated::add);
+    private void takeOver(String studentId, HeldReservation vacated) {
+        actions.sitDown(studentId, vacated.seat(), vacated.end()).ifPresent(seated::add);
     }
 
     private Instant now() {
-        return steps.calls().now();
+        return actions.calls().now();
     }
 }

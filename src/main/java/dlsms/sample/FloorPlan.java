@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 final class FloorPlan {
 
     // The width of one character. All sizes here are in ten-thousandths of the plan.
-    private static final int COLUMN = 200;
-    private static final int LINE = 320;
+    private static final int COLUMN_WIDTH = 200;
+    private static final int LINE_HEIGHT = 320;
     private static final int TABLE_DEPTH = 220;
     private static final int WINDOW_DEPTH = 70;
 
@@ -36,8 +36,8 @@ final class FloorPlan {
 
     private static final int PICTURE_HEIGHT = 6_400;
 
-    private static final Pattern SEAT = Pattern.compile("[opmasx2-9]");
-    private static final Pattern SHAPE = Pattern.compile("=+|~+|!|\\[|\\p{Lu}+");
+    private static final Pattern SEAT_PATTERN = Pattern.compile("[opmasx2-9]");
+    private static final Pattern SHAPE_PATTERN = Pattern.compile("=+|~+|!|\\[|\\p{Lu}+");
 
     private final Room room;
     private final List<String> lines;
@@ -71,7 +71,7 @@ final class FloorPlan {
             return kind == 'x';
         }
 
-        int people() {
+        int capacity() {
             return Character.isDigit(kind) ? kind - '0' : isClosed() ? 6 : 1;
         }
     }
@@ -79,29 +79,31 @@ final class FloorPlan {
     List<Desk> desks() {
         List<Desk> desks = new ArrayList<>();
         for (int line = 0; line < lines.size(); line++) {
-            for (MatchResult seat : SEAT.matcher(lines.get(line)).results().toList()) {
+            for (MatchResult seat :
+                    SEAT_PATTERN.matcher(lines.get(line)).results().toList()) {
                 String label = room.prefix() + (desks.size() + 1);
                 int column = seat.start();
                 desks.add(new Desk(
-                        label, seat.group().charAt(0), across(x(column)), down(y(line)), isAtWindow(column, line)));
+                        label, seat.group().charAt(0), scaleX(x(column)), scaleY(y(line)), isAtWindow(column, line)));
             }
         }
         return desks;
     }
 
     private boolean isAtWindow(int column, int line) {
-        return at(column, line - 1) == '~'
-                || at(column, line - 2) == '~'
+        return charAt(column, line - 1) == '~'
+                || charAt(column, line - 2) == '~'
                 || IntStream.of(-4, -2, 2, 4)
-                        .anyMatch(step -> at(column + step, line) == '!'
-                                && (Math.abs(step) == 2 || at(column + step / 2, line) == '='));
+                        .anyMatch(step -> charAt(column + step, line) == '!'
+                                && (Math.abs(step) == 2 || charAt(column + step / 2, line) == '='));
     }
 
     AreaPlan shapes() {
         List<PlanShape> shapes = new ArrayList<>();
         for (int line = 0; line < lines.size(); line++) {
-            for (MatchResult found : SHAPE.matcher(lines.get(line)).results().toList()) {
-                boolean isContinuation = found.group().equals("!") && at(found.start(), line - 1) == '!';
+            for (MatchResult found :
+                    SHAPE_PATTERN.matcher(lines.get(line)).results().toList()) {
+                boolean isContinuation = found.group().equals("!") && charAt(found.start(), line - 1) == '!';
                 if (picture.isPresent() ? found.group().startsWith("=") : !isContinuation) {
                     shapes.add(shape(found.group(), found.start(), line).build());
                 }
@@ -111,20 +113,20 @@ final class FloorPlan {
     }
 
     private PlanShape.Builder shape(String text, int column, int line) {
-        int left = x(column) - COLUMN * 3 / 4;
-        int width = text.length() * COLUMN + COLUMN / 2;
+        int left = x(column) - COLUMN_WIDTH * 3 / 4;
+        int width = text.length() * COLUMN_WIDTH + COLUMN_WIDTH / 2;
         return switch (text.charAt(0)) {
             case '[' -> walls(column, line);
             case '~' -> box(PlanShape.Kind.WALL, left, y(line) - WINDOW_DEPTH / 2, width, WINDOW_DEPTH);
             case '!' -> {
-                long length = IntStream.iterate(line, next -> at(column, next) == '!', next -> next + 1)
+                long length = IntStream.iterate(line, next -> charAt(column, next) == '!', next -> next + 1)
                         .count();
                 yield box(
                         PlanShape.Kind.WALL,
                         x(column) - WINDOW_DEPTH / 2,
-                        y(line) - LINE / 2,
+                        y(line) - LINE_HEIGHT / 2,
                         WINDOW_DEPTH,
-                        (int) length * LINE);
+                        (int) length * LINE_HEIGHT);
             }
             case '=' -> box(PlanShape.Kind.TABLE, left, y(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH);
             default ->
@@ -150,33 +152,33 @@ final class FloorPlan {
     private PlanShape.Builder box(PlanShape.Kind kind, int x, int y, int width, int height) {
         return PlanShape.newBuilder()
                 .setKind(kind)
-                .setX(across(x))
-                .setY(down(y))
-                .setWidth(across(width))
-                .setHeight(down(height));
+                .setX(scaleX(x))
+                .setY(scaleY(y))
+                .setWidth(scaleX(width))
+                .setHeight(scaleY(height));
     }
 
-    private int across(int length) {
+    private int scaleX(int length) {
         return picture.isPresent() ? length * 10_000 / PICTURE_WIDTH : length;
     }
 
-    private int down(int length) {
+    private int scaleY(int length) {
         return picture.isPresent() ? length * 10_000 / PICTURE_HEIGHT : length;
     }
 
-    private char at(int column, int line) {
-        boolean isThere = line >= 0
+    private char charAt(int column, int line) {
+        boolean isInBounds = line >= 0
                 && line < lines.size()
                 && column >= 0
                 && column < lines.get(line).length();
-        return isThere ? lines.get(line).charAt(column) : ' ';
+        return isInBounds ? lines.get(line).charAt(column) : ' ';
     }
 
     private static int x(int column) {
-        return (column + 2) * COLUMN;
+        return (column + 2) * COLUMN_WIDTH;
     }
 
     private static int y(int line) {
-        return (line + 1) * LINE;
+        return (line + 1) * LINE_HEIGHT;
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param prefix the letter that starts its seat labels
  * @param plan an ASCII drawing in the format of {@link FloorPlan}
  */
-record Room(Building building, Name name, String floor, String prefix, Use use, String plan) {
+record Room(Building building, Name name, String floor, String prefix, Occupancy occupancy, String plan) {
 
     /** A name and its translations by language tag. The English name is also the id. */
     record Name(String english, Map<String, String> translations) {}
@@ -42,7 +42,7 @@ record Room(Building building, Name name, String floor, String prefix, Use use, 
      *
      * @param peak the share of seats taken at noon on a typical weekday
      */
-    record Use(double peak, boolean isQuiet) {}
+    record Occupancy(double peak, boolean isQuiet) {}
 
     String branch() {
         return building.name().english();

@@ -2,7 +2,7 @@ package dlsms.sample;
 
 import dlsms.sample.Room.Building;
 import dlsms.sample.Room.Name;
-import dlsms.sample.Room.Use;
+import dlsms.sample.Room.Occupancy;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +28,7 @@ final class Rooms {
             new Name("Great Reading Room", Map.of("de", "Großer Lesesaal", "zh", "大阅览室")),
             "1",
             "R",
-            new Use(.92, false),
+            new Occupancy(.92, false),
             """
             [ ~~~~~~~   ~~~~~~~
               p p p p   p p p p
@@ -54,7 +54,7 @@ final class Rooms {
             new Name("Silent Study", Map.of("de", "Stiller Bereich", "zh", "静音自习区")),
             "2",
             "S",
-            new Use(.97, true),
+            new Occupancy(.97, true),
             """
             [ ~~~~~~~~~~  ~~~~~~~~~~
               = = = = = = = = = = = =
@@ -77,7 +77,7 @@ final class Rooms {
             new Name("Learning Commons", Map.of("de", "Lernlandschaft", "zh", "学习共享空间")),
             "0",
             "L",
-            new Use(.8, false),
+            new Occupancy(.8, false),
             """
             [ ~~~~~~~~~~~~~~~~~~~~~~~~~
                 p p      p p      p p
@@ -94,7 +94,12 @@ final class Rooms {
             """);
 
     private static final Room COMPUTERS = new Room(
-            CITY, new Name("Media Lab", Map.of("de", "Medienlabor", "zh", "多媒体室")), "2", "M", new Use(.7, false), """
+            CITY,
+            new Name("Media Lab", Map.of("de", "Medienlabor", "zh", "多媒体室")),
+            "2",
+            "M",
+            new Occupancy(.7, false),
+            """
             [
             ! =======   =======
             ! m m m m   m m m m
@@ -116,7 +121,7 @@ final class Rooms {
             new Name("Group Rooms", Map.of("de", "Gruppenräume", "zh", "研讨室")),
             "3",
             "G",
-            new Use(.95, false),
+            new Occupancy(.95, false),
             """
             [ ~~~ [ ~~~ [ ~~~ [ ~~~
               ===   ===   ===   ===
@@ -138,7 +143,7 @@ final class Rooms {
             new Name("Law Reading Room", Map.of("de", "Juristischer Lesesaal", "zh", "法学阅览室")),
             "1",
             "J",
-            new Use(.92, true),
+            new Occupancy(.92, true),
             """
             [ ~~~~~~~~~     ~~~~~~~~~
               p p p p p     p p p p p
@@ -154,8 +159,8 @@ final class Rooms {
                                       ]
             """);
 
-    private static final Room GALLERY =
-            new Room(LAW, new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")), "2", "E", new Use(.55, true), """
+    private static final Room GALLERY = new Room(
+            LAW, new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")), "2", "E", new Occupancy(.55, true), """
             [ ~~~~~~~~~~~~~~~~~
               = = = = = = = = =
               p p p p p p p p p

@@ -29,18 +29,18 @@ public final class SampleLibrary implements AutoCloseable {
      * The longest gap that the simulation catches up on. It restarts after a longer gap, for example when a laptop
      * wakes from sleep.
      */
-    private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
+    private static final Duration CATCH_UP_MAX = Duration.ofMinutes(10);
 
-    private final Calls calls;
-    private final Furnishing furnishing;
+    private final SampleClient calls;
+    private final SampleSetup setup;
     private final int historyDays;
-    private Optional<Visitors> visitors = Optional.empty();
-    private Instant acted = Instant.EPOCH;
+    private Optional<VisitorSimulation> visitors = Optional.empty();
+    private Instant lastRun = Instant.EPOCH;
 
     /** @param operator client settings with a token that has staff rights */
     public SampleLibrary(ClientSettings operator, Supplier<Instant> clock, int historyDays) {
-        this.calls = new Calls(operator, clock);
-        this.furnishing = new Furnishing(calls);
+        this.calls = new SampleClient(operator, clock);
+        this.setup = new SampleSetup(calls);
         this.historyDays = historyDays;
     }
 
@@ -53,15 +53,15 @@ public final class SampleLibrary implements AutoCloseable {
                 OpeningHoursServiceGrpc.getListOpeningHoursMethod(), ListOpeningHoursRequest.getDefaultInstance());
         return hours.getOpeningHoursList().stream()
                         .anyMatch(each -> !each.getTimeZone().isEmpty())
-                && (furnishing.hasAccount("S2021010") || furnishing.isDone());
+                && (setup.hasAccount("S2021010") || setup.isDone());
     }
 
     /** Adds the seats, floor plans, booking rules, users and loans, unless they already exist. */
-    public void furnish(String staffPassword) {
-        if (!furnishing.isDone()) {
-            furnishing.run(staffPassword);
+    public void setUp(String staffPassword) {
+        if (!setup.isDone()) {
+            setup.run(staffPassword);
         }
-        var lending = new Lending(calls);
+        var lending = new SampleLoans(calls);
         if (!lending.isDone()) {
             lending.run();
         }
@@ -71,32 +71,32 @@ public final class SampleLibrary implements AutoCloseable {
      * Performs the visitors' actions that are due. Call this about once a second. The first call seats the visitors who
      * should be present now, imports the history and makes the future reservations.
      *
-     * @param areSeated called as soon as the current visitors have their seats
+     * @param onSeated called as soon as the current visitors have their seats
      * @return a log message, if there is anything to report
      */
-    public Optional<String> live(Runnable areSeated) {
-        Optional<String> said = Optional.empty();
-        if (visitors.isEmpty() || calls.now().isAfter(acted.plus(PAUSE_MAX))) {
-            said = Optional.of("imported " + begin(areSeated) + " past reservations");
+    public Optional<String> tick(Runnable onSeated) {
+        Optional<String> message = Optional.empty();
+        if (visitors.isEmpty() || calls.now().isAfter(lastRun.plus(CATCH_UP_MAX))) {
+            message = Optional.of("imported " + begin(onSeated) + " past reservations");
         }
-        Visitors present = visitors.orElseThrow();
+        VisitorSimulation simulation = visitors.orElseThrow();
         visitors = Optional.empty(); // if act() fails, an action is lost, so the next call restarts
-        acted = calls.now();
-        present.act(acted);
-        visitors = Optional.of(present);
-        return said;
+        lastRun = calls.now();
+        simulation.runUntil(lastRun);
+        visitors = Optional.of(simulation);
+        return message;
     }
 
     /** @return the number of past reservations that were imported */
-    private int begin(Runnable areSeated) {
-        calls.becomeApp();
+    private int begin(Runnable onSeated) {
+        calls.renewAppKey();
         List<Place> places = places();
-        Instant began = calls.now();
-        var present = new Visitors(calls, places);
-        present.begin();
-        areSeated.run();
-        int imported = History.fill(calls, places, historyDays, began);
-        visitors = Optional.of(present);
+        Instant startTime = calls.now();
+        var simulation = new VisitorSimulation(calls, places);
+        simulation.begin();
+        onSeated.run();
+        int imported = SampleHistory.importMissing(calls, places, historyDays, startTime);
+        visitors = Optional.of(simulation);
         return imported;
     }
 

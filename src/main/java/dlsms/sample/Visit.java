@@ -5,10 +5,17 @@ import java.time.Instant;
 /**
  * A simulated user's plan to use one seat.
  *
- * @param booked when the user reserves the seat; equal to {@code start} for a walk-in
- * @param decided when the user checks in or cancels, or when the seat is released after a no-show
+ * @param bookedAt when the user reserves the seat; equal to {@code start} for a walk-in
+ * @param decidedAt when the user checks in or cancels, or when the seat is released after a no-show
  */
-record Visit(String studentId, Place place, Instant start, Instant end, Fate fate, Instant booked, Instant decided) {
+record Visit(
+        String studentId,
+        Place place,
+        Instant start,
+        Instant end,
+        Outcome outcome,
+        Instant bookedAt,
+        Instant decidedAt) {
 
     /**
      * A seat of the sample library.
@@ -18,23 +25,23 @@ record Visit(String studentId, Place place, Instant start, Instant end, Fate fat
     record Place(Room room, FloorPlan.Desk desk, int seat) {}
 
     /** The outcome of a visit. The names match the statuses in a spreadsheet of past reservations. */
-    enum Fate {
+    enum Outcome {
         COMPLETED,
         NO_SHOW,
         CANCELLED
     }
 
-    boolean comes() {
-        return fate == Fate.COMPLETED;
+    boolean showsUp() {
+        return outcome == Outcome.COMPLETED;
     }
 
-    boolean sitsDown() {
-        return comes() && booked.equals(start);
+    boolean isWalkIn() {
+        return showsUp() && bookedAt.equals(start);
     }
 
     /** Returns the group size, which is often below the room's capacity, or 0 for a single seat. */
-    int people() {
-        int room = place.desk().people();
+    int groupSize() {
+        int room = place.desk().capacity();
         return room == 1 ? 0 : Math.max(2, room - Math.floorMod(studentId.hashCode(), 3));
     }
 }

@@ -12,12 +12,12 @@ import dlsms.feature.audit.SeatStays;
 import dlsms.feature.audit.SeatVisitors;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.cluster.OperatorApi;
-import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.cluster.OperatorServices;
 import dlsms.feature.doctor.Doctor;
 import dlsms.feature.doctor.DoctorApi;
 import dlsms.feature.imports.ImportApi;
-import dlsms.feature.imports.ImportQueue;
-import dlsms.feature.imports.MissingPeople;
+import dlsms.feature.imports.MissingUserFinder;
+import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.loans.AllocationApi;
 import dlsms.feature.loans.LoanApi;
 import dlsms.feature.messages.MessageApi;
@@ -45,6 +45,7 @@ import dlsms.feature.settings.OpeningHoursApi;
 import dlsms.feature.settings.TextApi;
 import dlsms.net.gate.Gate;
 import dlsms.original.OriginalApi;
+import dlsms.server.config.ServerConfig;
 import dlsms.service.Gateway;
 import dlsms.service.grpc.GrpcApi;
 import io.grpc.BindableService;
@@ -54,7 +55,7 @@ import java.util.List;
 /** Creates each feature's gRPC service and injects the use cases it needs. */
 public record ApiServices(
         UseCases useCases,
-        Upkeep upkeep,
+        OperatorServices upkeep,
         Backups backups,
         Access access,
         SeatFeed feed,
@@ -73,7 +74,7 @@ public record ApiServices(
                 backups,
                 access));
         services.addAll(v1(useCases.gateway(), gate, config));
-        return new GrpcApi(access.guard(), useCases.gateway(), gate, services, OriginalApi.probe(upkeep.operations()));
+        return new GrpcApi(access.guard(), useCases.gateway(), gate, services, OriginalApi.probe(upkeep.probe()));
     }
 
     private List<BindableService> v1(Gateway gateway, Gate gate, ServerConfig config) {
@@ -84,7 +85,7 @@ public record ApiServices(
                         new PasswordResets(
                                 gateway, access, useCases.messageSettings().resetCodeSender())),
                 new TermsApi(new Terms(gateway)),
-                new AccountEndApi(gateway, new MissingPeople(imports)),
+                new AccountEndApi(gateway, new MissingUserFinder(imports)),
                 new LibraryApi(useCases.places()),
                 new PictureApi(new Pictures(gateway), gate.permits()),
                 new TextApi(new LibraryTexts(gateway)),
@@ -115,6 +116,6 @@ public record ApiServices(
                 new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
                 new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),
                 new DoctorApi(doctor),
-                new OperatorApi(upkeep, backups, access.tokens().prints()));
+                new OperatorApi(upkeep, backups, access.tokens().fingerprints()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Opens a component on a background thread while startup continues with components that don't need it yet. */
 final class BackgroundOpening<T> implements AutoCloseable {
 
-    private final CompletableFuture<T> part = new CompletableFuture<>();
+    private final CompletableFuture<T> component = new CompletableFuture<>();
     private final Consumer<T> close;
 
     /** @param close closes the opened component */
@@ -16,9 +16,9 @@ final class BackgroundOpening<T> implements AutoCloseable {
         this.close = close;
         Threads.named("open-" + name).start(() -> {
             try {
-                part.complete(open.get());
+                component.complete(open.get());
             } catch (RuntimeException | Error e) {
-                part.completeExceptionally(e);
+                component.completeExceptionally(e);
             }
         });
     }
@@ -28,13 +28,13 @@ final class BackgroundOpening<T> implements AutoCloseable {
      *
      * @throws CompletionException if opening failed
      */
-    T opened() {
-        return part.join();
+    T await() {
+        return component.join();
     }
 
     /** Waits until the component is open, then closes it. Does nothing if opening failed. */
     @Override
     public void close() {
-        part.thenAccept(close).exceptionally(never -> null).join();
+        component.thenAccept(close).exceptionally(never -> null).join();
     }
 }

@@ -8,10 +8,12 @@ import dlsms.feature.cluster.StateComparison;
 import dlsms.feature.doctor.DailyChecks;
 import dlsms.feature.doctor.LiveCluster;
 import dlsms.feature.notices.NoticeList;
-import dlsms.feature.presence.ScreenWatch;
+import dlsms.feature.presence.ScreenMonitor;
 import dlsms.feature.privacy.NameSweeper;
 import dlsms.feature.settings.TimeZones;
 import dlsms.integration.auth.Passwords;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.metrics.CapacityMetrics;
 import dlsms.service.Gateway;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
@@ -37,16 +39,16 @@ final class BackgroundTasks {
     void start(Replica replica, NoticeList notices, MeterRegistry registry) {
         var level = parts.own(new LevelRaiser(gateway, replica.links()::reports));
         if (bootstrap.isFirstStart()) {
-            level.raiseNew();
+            level.raiseNewCluster();
         }
         var checks = new ArrayList<Runnable>(List.of(
                 new StateComparison(gateway, replica.links()::reports, replica.diverged())::compareStates,
                 level::raiseIfPossible,
                 new TimeZones(gateway)::renewIfDue,
-                new HeapGrowth()::collectIfDue,
-                new ScreenWatch(gateway)::checkScreens,
+                new HeapGrowthLimiter()::collectIfDue,
+                new ScreenMonitor(gateway)::checkScreens,
                 new ErasureRepeater(gateway, config.data())::repeatErasures));
-        checks.addAll(CapacityMetrics.watch(registry, gateway));
+        checks.addAll(CapacityMetrics.register(registry, gateway));
         if (config.sampleData()) {
             checks.add(new SampleRules(gateway)::proposeMissing);
         }

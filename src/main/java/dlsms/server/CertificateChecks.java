@@ -1,12 +1,13 @@
 package dlsms.server;
 
+import dlsms.feature.doctor.CheckTopic;
 import dlsms.feature.doctor.Finding;
 import dlsms.feature.doctor.NodeFindings;
-import dlsms.feature.doctor.Topic;
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.FrontCertificate;
 import dlsms.net.tls.SelfRenewal;
 import dlsms.net.tls.TlsFolder;
+import dlsms.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,54 +33,58 @@ final class CertificateChecks {
     /**
      * Reads the files again, because a running node keeps its old certificates if the renewed ones are invalid.
      *
-     * @param isAlone whether the node is the cluster's only member
+     * @param isSingleNode whether the node is the cluster's only member
      */
-    static List<Finding> run(ServerConfig config, boolean isAlone, Instant now) {
-        var found = new ArrayList<Finding>();
+    static List<Finding> run(ServerConfig config, boolean isSingleNode, Instant now) {
+        var findings = new ArrayList<Finding>();
         try {
             config.tls()
-                    .ifPresent(tls -> found.addAll(
-                            folder(tls.folder(), NodeTls.readFolder(config, tls).now(), isAlone, now)));
-            config.outside()
+                    .ifPresent(tls -> findings.addAll(checkFolder(
+                            tls.folder(), NodeTls.readFolder(config, tls).current(), isSingleNode, now)));
+            config.external()
                     .frontCertificate()
-                    .ifPresent(file -> FrontCertificate.readEnd(file)
-                            .ifPresent(end -> found.add(NodeFindings.certificate(file, end, now, RENEW_FRONT))));
+                    .ifPresent(file -> FrontCertificate.readExpiry(file)
+                            .ifPresent(
+                                    expiry -> findings.add(NodeFindings.certificate(file, expiry, now, RENEW_FRONT))));
         } catch (IllegalArgumentException e) {
-            found.add(Topic.CERTIFICATES.problem("Fix this before the next restart: " + e.getMessage()));
+            findings.add(CheckTopic.CERTIFICATES.problem("Fix this before the next restart: " + e.getMessage()));
         }
-        return found;
+        return findings;
     }
 
-    private static List<Finding> folder(Path folder, TlsFolder.Material keys, boolean isAlone, Instant now) {
-        var found = new ArrayList<Finding>();
-        Path file = folder.resolve(TlsFolder.CERTIFICATE);
-        if (SelfRenewal.isOwn(keys.node())) {
-            found.addAll(own(folder, keys.node().end(), isAlone, now));
+    private static List<Finding> checkFolder(Path folder, TlsFolder.Material keys, boolean isSingleNode, Instant now) {
+        var findings = new ArrayList<Finding>();
+        Path file = folder.resolve(TlsFolder.CERTIFICATE_FILE);
+        if (SelfRenewal.isSelfIssued(keys.node())) {
+            findings.addAll(checkSelfIssued(folder, keys.node().expiry(), isSingleNode, now));
         } else {
-            found.add(NodeFindings.certificate(file, keys.node().end(), now, RENEW_BY_ISSUER));
+            findings.add(NodeFindings.certificate(file, keys.node().expiry(), now, RENEW_BY_ISSUER));
         }
         if (!keys.callers().equals(keys.node())) {
-            found.add(NodeFindings.certificate(
-                    folder.resolve(TlsFolder.PUBLIC_CERTIFICATE), keys.callers().end(), now, RENEW_BY_ISSUER));
+            findings.add(NodeFindings.certificate(
+                    folder.resolve(TlsFolder.PUBLIC_CERTIFICATE_FILE),
+                    keys.callers().expiry(),
+                    now,
+                    RENEW_BY_ISSUER));
         }
-        keys.authorityEnd()
-                .ifPresent(end -> found.add(NodeFindings.longLivedCertificate(
-                        folder.resolve(TlsFolder.AUTHORITY), end, now, RENEW_AUTHORITY)));
-        Authority.warningAboutCopies(keys.authorities(), now)
-                .ifPresent(text -> found.add(Topic.CERTIFICATES.warning(text)));
-        return found;
+        keys.authorityExpiry()
+                .ifPresent(expiry -> findings.add(NodeFindings.longLivedCertificate(
+                        folder.resolve(TlsFolder.AUTHORITY_FILE), expiry, now, RENEW_AUTHORITY)));
+        CertificateAuthority.outdatedCopiesWarning(keys.authorities(), now)
+                .ifPresent(text -> findings.add(CheckTopic.CERTIFICATES.warning(text)));
+        return findings;
     }
 
-    private static List<Finding> own(Path folder, Instant end, boolean isAlone, Instant now) {
-        Path file = folder.resolve(TlsFolder.CERTIFICATE);
-        String advice = isAlone ? PROVIDE_KEY.formatted(folder) : RENEW_CLUSTER;
-        var found = new ArrayList<>(List.of(NodeFindings.longLivedCertificate(file, end, now, advice)));
+    private static List<Finding> checkSelfIssued(Path folder, Instant expiry, boolean isSingleNode, Instant now) {
+        Path file = folder.resolve(TlsFolder.CERTIFICATE_FILE);
+        String advice = isSingleNode ? PROVIDE_KEY.formatted(folder) : RENEW_CLUSTER;
+        var findings = new ArrayList<>(List.of(NodeFindings.longLivedCertificate(file, expiry, now, advice)));
         var renewal = new SelfRenewal(folder);
-        if (isAlone || renewal.hasKey()) {
+        if (isSingleNode || renewal.hasAuthorityKey()) {
             renewal.obstacle()
-                    .ifPresent(why -> found.add(Topic.CERTIFICATES.warning(
-                            file + " can't renew itself: " + why + "." + (renewal.hasKey() ? "" : " " + advice))));
+                    .ifPresent(reason -> findings.add(CheckTopic.CERTIFICATES.warning(file + " can't renew itself: "
+                            + reason + "." + (renewal.hasAuthorityKey() ? "" : " " + advice))));
         }
-        return found;
+        return findings;
     }
 }

@@ -10,22 +10,22 @@ final class CloseableStack implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);
 
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final Deque<AutoCloseable> components = new ArrayDeque<>();
 
-    <T extends AutoCloseable> T own(T part) {
-        opened.push(part);
-        return part;
+    <T extends AutoCloseable> T own(T component) {
+        components.push(component);
+        return component;
     }
 
     /** Closes all components, even if some fail to close. */
     @Override
     public void close() {
-        while (!opened.isEmpty()) {
-            AutoCloseable part = opened.pop();
+        while (!components.isEmpty()) {
+            AutoCloseable component = components.pop();
             try {
-                part.close();
+                component.close();
             } catch (Exception e) {
-                LOG.error("event=close-failed part={}", part.getClass().getSimpleName(), e);
+                LOG.error("event=close-failed part={}", component.getClass().getSimpleName(), e);
             }
         }
     }

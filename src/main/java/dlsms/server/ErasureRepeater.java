@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
-import dlsms.core.storage.LaterErasures;
+import dlsms.core.backup.PostBackupErasures;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Re-erases accounts that a restore has brought back; see {@link LaterErasures}. Not thread-safe. */
+/** Re-erases accounts that a restore has brought back; see {@link PostBackupErasures}. Not thread-safe. */
 final class ErasureRepeater {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -29,25 +29,25 @@ final class ErasureRepeater {
     ErasureRepeater(Gateway gateway, Path dataDir) {
         this.gateway = gateway;
         this.dataDir = dataDir;
-        this.pending = new ArrayList<>(LaterErasures.pending(dataDir));
+        this.pending = new ArrayList<>(PostBackupErasures.pending(dataDir));
     }
 
     void repeatErasures() {
-        if (pending.isEmpty() || !gateway.node().leads()) {
+        if (pending.isEmpty() || !gateway.node().isLeader()) {
             return;
         }
         Map<UserId, CompletableFuture<Boolean>> erased = new HashMap<>();
         pending.stream().limit(ERASURES_PER_RUN_MAX).forEach(user -> erased.put(user, erase(user)));
         pending.removeIf(user -> erased.containsKey(user) && erased.get(user).join());
         if (pending.isEmpty()) {
-            LaterErasures.forget(dataDir);
+            PostBackupErasures.clearPending(dataDir);
         }
     }
 
     /** Erases an account. The future completes with true if the account is now erased. */
     private CompletableFuture<Boolean> erase(UserId user) {
         Call call = Call.bySystem("", TIMEOUT);
-        return gateway.propose(call, new SeatCommand.EraseUser(user), SeatAnswer::outcome)
+        return gateway.propose(call, new LibraryCommand.EraseUser(user), CommandAnswer::outcome)
                 .thenCompose(any -> gateway.read(
                         call, state -> state.user(user).map(User::isErased).orElse(true)))
                 .thenApply(result -> result instanceof Result.Ok<Boolean> ok && ok.value());

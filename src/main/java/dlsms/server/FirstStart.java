@@ -1,12 +1,18 @@
 package dlsms.server;
 
-import dlsms.core.codec.Levels;
-import dlsms.core.seat.Cluster;
+import dlsms.core.codec.LevelCodec;
+import dlsms.core.model.Cluster;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.transport.DiscoveryOutcome;
 import dlsms.engine.transport.IoLoop;
 import dlsms.engine.transport.MemberDiscovery;
 import dlsms.engine.transport.TransportSettings;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
+import dlsms.server.folder.NodeStorage;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -39,11 +45,11 @@ final class FirstStart {
      */
     Membership members(NodeStorage store) {
         if (store.log().membership().isEmpty()) {
-            store.log().found(ask(store.database().disk()));
+            store.log().storeFounders(discoverMembers(store.database().disk()));
         }
         Membership members = store.log().membership().orElseThrow().membership();
         refuseSeparateCluster(members, store);
-        MemberAddressUpdater.compare(config, members);
+        MemberAddressUpdater.logDifferences(config, members);
         LOG.info("event=members-known node={} members={}", config.id(), members);
         return members;
     }
@@ -51,15 +57,15 @@ final class FirstStart {
     // Refuses a single-node data folder if {@code --peers} names other nodes, because the node would form a second
     // cluster.
     private void refuseSeparateCluster(Membership members, NodeStorage store) {
-        boolean alone = members.members().size() == 1 && members.contains(config.id());
-        if (alone
+        boolean isSingleNode = members.members().size() == 1 && members.contains(config.id());
+        if (isSingleNode
                 && config.peers().size() > 1
                 && store.database().formerClusterIds().isEmpty()) {
-            throw new FatalCondition(ExitCode.DATA_OF_ANOTHER, advice(store));
+            throw new FatalCondition(ExitCode.DATA_OF_ANOTHER, separateClusterMessage(store));
         }
     }
 
-    private String advice(NodeStorage store) {
+    private String separateClusterMessage(NodeStorage store) {
         String cluster = store.cluster().map(Cluster::id).orElse("without an id");
         String self = config.id() + "@"
                 + Optional.ofNullable(config.peers().get(config.id()))
@@ -76,20 +82,20 @@ final class FirstStart {
                 + " on this machine (docs/running/one-to-three.md)";
     }
 
-    private Membership ask(long disk) {
+    private Membership discoverMembers(long disk) {
         HostPort address = config.peerAddress().orElse(HostPort.NONE);
         var listen = config.peerAddress().isPresent() ? address.resolved("--peers") : address.unresolved();
-        try (var founding = new MemberDiscovery(transport, disk, listen, io)) {
-            founding.start();
-            return switch (founding.outcome().join()) {
+        try (var discovery = new MemberDiscovery(transport, disk, listen, io)) {
+            discovery.start();
+            return switch (discovery.outcome().join()) {
                 case DiscoveryOutcome.Known known -> {
-                    Levels.decode(founding.level()); // throws if this node is too old for the cluster
+                    LevelCodec.decode(discovery.level()); // throws if this node is too old for the cluster
                     yield known.membership();
                 }
                 case DiscoveryOutcome.Refused refused -> throw FatalCondition.usage(refused.why());
             };
         } catch (IOException e) {
-            throw Ports.failed(NodeOption.PEERS.flag(), address, e);
+            throw Ports.bindFailure(NodeOption.PEERS.flag(), address, e);
         }
     }
 }

@@ -1,10 +1,11 @@
 package dlsms.server;
 
-import dlsms.core.storage.SeatStore;
-import dlsms.feature.messages.MailSettings;
+import dlsms.core.storage.LibraryStore;
+import dlsms.feature.messages.mail.MailSettings;
 import dlsms.feature.privacy.Installation;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInCheck;
+import dlsms.server.config.ServerConfig;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,25 +18,27 @@ public final class Installations {
         return new Installation(
                 config.id().value(),
                 config.data().toAbsolutePath().toString(),
-                new Installation.History(config.limits().logEntriesMax(), SeatStore.OUTBOX_ENTRIES_MAX),
-                config.outside().backups().map(folder -> folder.toAbsolutePath().toString()),
-                servers(config.outside(), config.access()),
-                guards(config));
+                new Installation.HistoryLimits(config.limits().logEntriesMax(), LibraryStore.OUTBOX_ENTRIES_MAX),
+                config.external()
+                        .backups()
+                        .map(folder -> folder.toAbsolutePath().toString()),
+                servers(config.external(), config.access()),
+                safeguards(config));
     }
 
-    private static Installation.Servers servers(ServerConfig.ExternalServices outside, ServerConfig.Access access) {
+    private static Installation.Servers servers(ServerConfig.ExternalServices external, ServerConfig.Access access) {
         return new Installation.Servers(
-                outside.postgres().stream()
+                external.postgres().stream()
                         .map(url -> url.toString().replaceFirst("^jdbc:", ""))
                         .toList(),
-                outside.redis().stream().map(Object::toString).toList(),
-                outside.mail().stream().flatMap(Installations::addresses).toList(),
-                outside.site().isPresent() ? outside.pushServices().names() : List.of(),
-                outside.webhooks().stream()
+                external.redis().stream().map(Object::toString).toList(),
+                external.mail().stream().flatMap(Installations::addresses).toList(),
+                external.site().isPresent() ? external.pushServices().names() : List.of(),
+                external.webhooks().stream()
                         .flatMap(settings -> settings.hosts().stream())
                         .sorted()
                         .toList(),
-                access.signInChecks().stream().map(SignInCheck::subject).toList());
+                access.signInChecks().stream().map(SignInCheck::description).toList());
     }
 
     private static Stream<String> addresses(MailSettings mail) {
@@ -44,16 +47,16 @@ public final class Installations {
                 mail.bounces().stream().map(mailbox -> "returned mails at " + mailbox.server()));
     }
 
-    private static Installation.Guards guards(ServerConfig config) {
-        return new Installation.Guards(
+    private static Installation.SecurityOptions safeguards(ServerConfig config) {
+        return new Installation.SecurityOptions(
                 config.tls().isPresent(),
                 config.tls().filter(ServerConfig.Tls::allowsPlain).isPresent(),
                 config.access().allowUnauthenticated(),
-                config.access().passwords() != PasswordUse.NOBODY,
-                config.outside()
+                config.access().passwords() != PasswordSignInScope.NOBODY,
+                config.external()
                         .mail()
                         .filter(mail -> mail.server().security() == MailSettings.Security.NONE)
                         .isPresent(),
-                (int) config.access().stayMax().toDays());
+                (int) config.access().staySignedInMax().toDays());
     }
 }

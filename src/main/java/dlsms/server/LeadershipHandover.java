@@ -17,17 +17,17 @@ import java.util.concurrent.TimeUnit;
 final class LeadershipHandover {
 
     /** The transfer timeout. When it expires, the node stops and the other nodes hold a normal election. */
-    static final Duration LIMIT = Duration.ofSeconds(1);
+    static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
     private LeadershipHandover() {}
 
-    /** Transfers leadership. Blocks until another node is the leader or {@link #LIMIT} has elapsed. */
-    static void from(Node node) {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        CompletableFuture<Void> change = node.nextLeader();
-        while (node.leads() && System.nanoTime() - end < 0) {
+    /** Transfers leadership. Blocks until another node is the leader or {@link #TIMEOUT} has elapsed. */
+    static void transfer(Node node) {
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        CompletableFuture<Void> change = node.nextLeaderChange();
+        while (node.isLeader() && System.nanoTime() - deadlineNanos < 0) {
             Optional<NodeId> successor = successor(node);
             if (successor.isEmpty()) {
                 return;
@@ -35,7 +35,7 @@ final class LeadershipHandover {
             node.transfer(successor.get());
             change.completeOnTimeout(null, RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
-            change = node.nextLeader();
+            change = node.nextLeaderChange();
         }
     }
 

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import dlsms.server.config.Environment;
 import java.util.Optional;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -38,7 +39,7 @@ public final class LogLines implements SLF4JServiceProvider {
      * Installs this logging configuration, unless a Logback configuration file is set. Call this before anything is
      * logged.
      */
-    public static void use() {
+    public static void install() {
         if (System.getProperty("logback.configurationFile") == null) {
             System.setProperty("slf4j.provider", LogLines.class.getName());
             System.setProperty("slf4j.internal.verbosity", "WARN");
@@ -49,7 +50,7 @@ public final class LogLines implements SLF4JServiceProvider {
      * Redirects java.util.logging, which some libraries use, to this log. This takes a while, because the JVM searches
      * all libraries for a logging provider.
      */
-    static synchronized void takeJavaLogging() {
+    static synchronized void bridgeJavaLogging() {
         if (!SLF4JBridgeHandler.isInstalled()) {
             SLF4JBridgeHandler.removeHandlersForRootLogger();
             SLF4JBridgeHandler.install();
@@ -59,21 +60,22 @@ public final class LogLines implements SLF4JServiceProvider {
     @Override
     public void initialize() {
         context.setMDCAdapter(mdc);
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr());
-        level(Logger.ROOT_LOGGER_NAME, wanted());
-        level("io.grpc", Level.WARN);
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderrAppender());
+        setLevel(Logger.ROOT_LOGGER_NAME, configuredLevel());
+        setLevel("io.grpc", Level.WARN);
         // These classes would log a stack trace for each unread response and each oversized request.
-        level("io.grpc.netty.NettyServerHandler", Level.ERROR);
-        level("io.grpc.netty.NettyServerStream", Level.ERROR);
-        level("io.netty", Level.WARN);
+        setLevel("io.grpc.netty.NettyServerHandler", Level.ERROR);
+        setLevel("io.grpc.netty.NettyServerStream", Level.ERROR);
+        setLevel("io.netty", Level.WARN);
         // The projector logs the failures of these libraries itself, once and in one line.
-        level("com.zaxxer.hikari", Level.ERROR);
-        level("org.flywaydb", Level.OFF);
+        setLevel("com.zaxxer.hikari", Level.ERROR);
+        setLevel("org.flywaydb", Level.OFF);
         context.start();
     }
 
-    private ConsoleAppender<ILoggingEvent> stderr() {
-        Encoder<ILoggingEvent> encoder = "json".equals(System.getenv(Environment.LOG_FORMAT)) ? json() : text();
+    private ConsoleAppender<ILoggingEvent> stderrAppender() {
+        Encoder<ILoggingEvent> encoder =
+                "json".equals(System.getenv(Environment.LOG_FORMAT)) ? jsonEncoder() : textEncoder();
         encoder.setContext(context);
         encoder.start();
         var appender = new ConsoleAppender<ILoggingEvent>();
@@ -84,13 +86,13 @@ public final class LogLines implements SLF4JServiceProvider {
         return appender;
     }
 
-    private static Encoder<ILoggingEvent> text() {
+    private static Encoder<ILoggingEvent> textEncoder() {
         var encoder = new PatternLayoutEncoder();
         encoder.setPattern(PATTERN);
         return encoder;
     }
 
-    private static Encoder<ILoggingEvent> json() {
+    private static Encoder<ILoggingEvent> jsonEncoder() {
         var encoder = new JsonEncoder();
         encoder.setWithFormattedMessage(true);
         encoder.setWithMessage(false);
@@ -102,13 +104,13 @@ public final class LogLines implements SLF4JServiceProvider {
         return encoder;
     }
 
-    private static Level wanted() {
+    private static Level configuredLevel() {
         return Optional.ofNullable(System.getenv("DLSMS_LOG_LEVEL"))
                 .map(text -> Level.toLevel(text, Level.INFO))
                 .orElse(Level.INFO);
     }
 
-    private void level(String logger, Level level) {
+    private void setLevel(String logger, Level level) {
         context.getLogger(logger).setLevel(level);
     }
 

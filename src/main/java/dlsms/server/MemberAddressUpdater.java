@@ -7,6 +7,8 @@ import dlsms.engine.raft.MemberChange;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.transport.PeerLinks;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.ServerConfig;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -28,7 +30,7 @@ final class MemberAddressUpdater {
     private final ServerConfig config;
     private final Node node;
     private final PeerLinks links;
-    private volatile CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<?> pendingChange = CompletableFuture.completedFuture(null);
 
     MemberAddressUpdater(ServerConfig config, Node node, PeerLinks links) {
         this.config = config;
@@ -37,10 +39,10 @@ final class MemberAddressUpdater {
     }
 
     /** Logs the differences between {@code --peers} and the node's own log. */
-    static void compare(ServerConfig config, Membership members) {
+    static void logDifferences(ServerConfig config, Membership members) {
         String moved = members.members().stream()
                 .filter(member -> !member.address().isEmpty())
-                .filter(member -> configured(config, member.id())
+                .filter(member -> configuredAddress(config, member.id())
                         .filter(address -> !address.equals(member.address()))
                         .isPresent())
                 .map(member -> member.id() + "@" + member.address() + " is "
@@ -55,7 +57,7 @@ final class MemberAddressUpdater {
         }
     }
 
-    private static Optional<String> configured(ServerConfig config, NodeId id) {
+    private static Optional<String> configuredAddress(ServerConfig config, NodeId id) {
         return Optional.ofNullable(config.peers().get(id)).map(HostPort::toString);
     }
 
@@ -63,16 +65,17 @@ final class MemberAddressUpdater {
      * Checks the addresses now and waits until any change is in the log, because other nodes may join as soon as this
      * node is ready.
      */
-    void settle() {
+    void recordAndWait() {
         recordMovedMember();
-        written.completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        pendingChange
+                .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failed -> null)
                 .join();
     }
 
     /** Records the address of one member that has moved, if this node is the leader. Called periodically. */
     void recordMovedMember() {
-        if (node.leads()) {
+        if (node.isLeader()) {
             Collection<Member> members = node.status().membership().membership().members();
             members.stream()
                     .filter(member -> mayRecordAddress(member, members) && hasMoved(member))
@@ -91,29 +94,29 @@ final class MemberAddressUpdater {
     }
 
     private boolean hasMoved(Member member) {
-        return reachedAt(member)
+        return currentAddress(member)
                 .filter(address -> !address.equals(member.address()))
                 .isPresent();
     }
 
     /** Returns a member's current address, or empty if it is uncertain. */
-    private Optional<String> reachedAt(Member member) {
+    private Optional<String> currentAddress(Member member) {
         if (!member.id().equals(config.id())) {
-            return links.reachedAt(member.id());
+            return links.reachableAddress(member.id());
         }
         // Peers may reach this node through a relay, so the address they use is accepted only if it matches this node's
         // configuration. A single-node cluster has no peers to ask.
-        Optional<String> configured = configured(config, member.id());
+        Optional<String> configured = configuredAddress(config, member.id());
         boolean alone = node.status().membership().membership().members().size() == 1;
         return alone && member.address().isEmpty()
                 ? configured
-                : links.reachedAt(member.id()).filter(address -> configured.equals(Optional.of(address)));
+                : links.reachableAddress(member.id()).filter(address -> configured.equals(Optional.of(address)));
     }
 
     private void recordMove(Member member) {
-        reachedAt(member).ifPresent(address -> {
+        currentAddress(member).ifPresent(address -> {
             LOG.info("event=member-moved node={} from={} to={}", member.id(), member.address(), address);
-            written =
+            pendingChange =
                     node.changeMembers(new MemberChange.Move(member.id(), address), Deadline.in(TIMEOUT, node.clock()));
         });
     }

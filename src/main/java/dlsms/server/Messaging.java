@@ -1,27 +1,30 @@
 package dlsms.server;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.User;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.feature.doctor.DailyChecks;
-import dlsms.feature.messages.BounceMailbox;
-import dlsms.feature.messages.BounceReader;
-import dlsms.feature.messages.BounceTokens;
-import dlsms.feature.messages.Courier;
-import dlsms.feature.messages.Dispatch;
-import dlsms.feature.messages.EmailCodeSender;
-import dlsms.feature.messages.Letter;
-import dlsms.feature.messages.MailSender;
-import dlsms.feature.messages.MailSettings;
-import dlsms.feature.messages.MailedCodes;
-import dlsms.feature.messages.MessageLinks;
 import dlsms.feature.messages.MessageQueues;
-import dlsms.feature.messages.NotificationSender;
-import dlsms.feature.messages.PushSender;
-import dlsms.feature.messages.Sender;
-import dlsms.feature.messages.WebhookSender;
+import dlsms.feature.messages.delivery.MessageDispatcher;
+import dlsms.feature.messages.delivery.MessageProducer;
+import dlsms.feature.messages.delivery.MessageSender;
+import dlsms.feature.messages.mail.AccountMailSender;
+import dlsms.feature.messages.mail.BounceMailbox;
+import dlsms.feature.messages.mail.BounceReader;
+import dlsms.feature.messages.mail.BounceTokens;
+import dlsms.feature.messages.mail.EmailCodeSender;
+import dlsms.feature.messages.mail.MailSender;
+import dlsms.feature.messages.mail.MailSettings;
+import dlsms.feature.messages.push.NotificationSender;
+import dlsms.feature.messages.push.PushSender;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageLinks;
+import dlsms.feature.messages.webhook.WebhookSender;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.folder.NodeStorage;
+import dlsms.server.metrics.MessageMetrics;
 import dlsms.service.Gateway;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
@@ -39,7 +42,7 @@ final class Messaging implements AutoCloseable {
     private final CloseableStack parts = new CloseableStack();
     private final BounceTokens tokens;
     private final Optional<MailSender> mail;
-    private final Optional<EmailCodeSender> codes;
+    private final Optional<EmailCodeSender> codeSender;
     private final Optional<PushSender> push;
     private final Optional<WebhookSender> webhooks;
 
@@ -49,13 +52,13 @@ final class Messaging implements AutoCloseable {
         this.notices = store.notices();
         this.tokens = new BounceTokens(gateway::clusterSecret, gateway::now);
         this.mail = config.mail().map(settings -> parts.own(new MailSender(settings, tokens)));
-        this.codes = mail.map(sender -> parts.own(new MailedCodes(sender, gateway::translations)));
+        this.codeSender = mail.map(sender -> parts.own(new AccountMailSender(sender, gateway::translations)));
         this.push = config.pushServices().names().isEmpty()
                 ? Optional.empty()
                 : config.site().map(site -> parts.own(new PushSender(gateway, config.pushServices(), site)));
         this.webhooks = config.webhooks()
-                .map(settings -> parts.own(
-                        new WebhookSender(settings, name -> MessageQueues.known(gateway, name), gateway::now)));
+                .map(settings -> parts.own(new WebhookSender(
+                        settings, name -> MessageQueues.currentWebhook(gateway, name), gateway::now)));
     }
 
     /** Starts the senders. A node sends messages only while it is the leader. */
@@ -67,17 +70,17 @@ final class Messaging implements AutoCloseable {
     }
 
     /** Returns the sender of confirmation codes, or empty if email is not configured. */
-    Optional<EmailCodeSender> codes() {
-        return codes;
+    Optional<EmailCodeSender> codeSender() {
+        return codeSender;
     }
 
     /** Returns the push notification sender, or empty if push is not configured. */
-    Optional<NotificationSender> notifications() {
+    Optional<NotificationSender> notificationSender() {
         return push.map(sender -> sender);
     }
 
     /** Returns the sender of emails to the operator, or empty if no address is configured. */
-    Optional<DailyChecks.Operator> operator() {
+    Optional<DailyChecks.Operator> operatorMailer() {
         return config.mail()
                 .flatMap(MailSettings::operator)
                 .map(address -> (subject, lines) -> mail.orElseThrow()
@@ -90,22 +93,22 @@ final class Messaging implements AutoCloseable {
     }
 
     private void start(MessageMetrics counts) {
-        Map<MessageChannel, Sender> senders = new EnumMap<>(MessageChannel.class);
+        Map<MessageChannel, MessageSender> senders = new EnumMap<>(MessageChannel.class);
         mail.ifPresent(sender -> senders.put(MessageChannel.MAIL, sender));
         push.ifPresent(sender -> senders.put(MessageChannel.PHONE, sender));
         webhooks.ifPresent(sender -> senders.put(MessageChannel.WEBHOOK, sender));
-        var dispatch = new Dispatch(gateway, senders, config.site(), links(), counts);
-        parts.own(new Courier(gateway, notices, dispatch)).start();
+        var dispatch = new MessageDispatcher(gateway, senders, config.site(), links(), counts);
+        parts.own(new MessageProducer(gateway, notices, dispatch)).start();
         config.mail()
                 .flatMap(settings -> settings.bounces().map(bounces -> new BounceMailbox(bounces, settings.trust())))
-                .ifPresent(mailbox -> parts.own(new BounceReader(gateway, mailbox, tokens, counts::count))
+                .ifPresent(mailbox -> parts.own(new BounceReader(gateway, mailbox, tokens, counts::recordAttempt))
                         .start());
     }
 
-    private BiFunction<User, PersonalNotice, List<Letter.Link>> links() {
+    private BiFunction<User, PersonalNotice, List<MessageContent.Link>> links() {
         var actions = new ActionLinks(gateway::clusterSecret);
         return config.site()
-                .<BiFunction<User, PersonalNotice, List<Letter.Link>>>map(
+                .<BiFunction<User, PersonalNotice, List<MessageContent.Link>>>map(
                         site -> new MessageLinks(site, actions, gateway::translations))
                 .orElse((user, notice) -> List.of());
     }

@@ -1,6 +1,9 @@
 package dlsms.server;
 
 import dlsms.net.proxy.OutgoingProxy;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FailureExplainer;
 import dlsms.service.Readiness;
 import dlsms.threads.Threads;
 import java.time.Duration;
@@ -13,11 +16,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess {
 
     /** The timeout for a graceful shutdown. When it expires the process halts, which doesn't endanger durable data. */
-    static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
-    private static final NodeProcess THIS = new NodeProcess();
+    private static final NodeProcess INSTANCE = new NodeProcess();
 
     private volatile Optional<Server> server = Optional.empty();
     private volatile int exitCode = ExitCode.OK.number();
@@ -28,16 +31,16 @@ public final class NodeProcess {
      * Installs the hook for a clean shutdown and the handler of uncaught errors. Call this first, on the main thread,
      * so that it also handles an early signal.
      */
-    public static void expectSignals() {
-        Runtime.getRuntime().addShutdownHook(new Thread(THIS::shutDown, "shutdown"));
+    public static void installHandlers() {
+        Runtime.getRuntime().addShutdownHook(new Thread(INSTANCE::shutDown, "shutdown"));
         Thread main = Thread.currentThread();
         Thread.setDefaultUncaughtExceptionHandler(
-                (thread, error) -> uncaught(thread, error, thread == main || error instanceof OutOfMemoryError));
+                (thread, error) -> handleUncaught(thread, error, thread == main || error instanceof OutOfMemoryError));
     }
 
     // A full heap can end any thread, including those that would stop the node in order. The process would then stay
     // alive without serving, and nothing would restart it. Halting needs no memory.
-    private static void uncaught(Thread thread, Throwable error, boolean isFatal) {
+    private static void handleUncaught(Thread thread, Throwable error, boolean isFatal) {
         try {
             LOG.error("event=thread-failed thread={} fatal={}", thread.getName(), isFatal, error);
         } finally {
@@ -50,7 +53,7 @@ public final class NodeProcess {
     /**
      * Runs a node until it stops. After a signal, this method doesn't return.
      *
-     * @throws FatalCondition if the node can't start or has failed
+     * @throws dlsms.server.exit.FatalCondition if the node can't start or has failed
      */
     public static ExitCode run(ServerConfig config) {
         try {
@@ -64,37 +67,37 @@ public final class NodeProcess {
     /**
      * Starts a node, waits until it is ready, and prints the READY line.
      *
-     * @throws FatalCondition if it can't start
+     * @throws dlsms.server.exit.FatalCondition if it can't start
      */
     public static Server start(ServerConfig config) {
-        config.outside().outgoingProxy().ifPresent(OutgoingProxy::install);
+        config.external().outgoingProxy().ifPresent(OutgoingProxy::install);
         var opened = new Server(config);
-        THIS.server = Optional.of(opened);
-        Optional<Readiness.Lack> lack = opened.awaitReady();
+        INSTANCE.server = Optional.of(opened);
+        Optional<Readiness.NotReadyReason> unmet = opened.awaitReady();
         if (!opened.stopped().isDone()) {
-            System.out.println(opened.readyLine() + without(lack));
+            System.out.println(opened.readyLine() + formatUnmetCondition(unmet));
             System.out.flush();
-            ServiceManager.tellReady(System.getenv());
+            SystemdNotifier.notifyReady(System.getenv());
         }
         return opened;
     }
 
     /** Exits with the given code, which the shutdown hook preserves. */
     public static void exit(int code) {
-        THIS.exitCode = code;
+        INSTANCE.exitCode = code;
         System.exit(code);
     }
 
-    private static String without(Optional<Readiness.Lack> lack) {
-        return lack.map(each -> " lacks=" + each.word()).orElse("");
+    private static String formatUnmetCondition(Optional<Readiness.NotReadyReason> unmet) {
+        return unmet.map(each -> " lacks=" + each.code()).orElse("");
     }
 
     // Closes the server and halts the JVM. Without the halt, SIGTERM would produce exit code 143, although a requested
     // stop should count as success.
     private void shutDown() {
         Threads.named("stop-limit").start(() -> {
-            LockSupport.parkNanos(STOP_LIMIT.toNanos());
-            LOG.warn("event=stop-cut-off after={}", STOP_LIMIT);
+            LockSupport.parkNanos(SHUTDOWN_TIMEOUT.toNanos());
+            LOG.warn("event=stop-cut-off after={}", SHUTDOWN_TIMEOUT);
             Runtime.getRuntime().halt(exitCode);
         });
         server.ifPresent(running -> {

@@ -7,6 +7,10 @@ import dlsms.net.tls.KeyAndCertificates;
 import dlsms.net.tls.SecurePorts;
 import dlsms.net.tls.SelfRenewal;
 import dlsms.net.tls.TlsFolder;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.FatalCondition;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,40 +29,40 @@ final class NodeTls implements AutoCloseable {
     private final SelfRenewal renewal;
     private final TlsFolder folder;
     private final SecurePorts ports;
-    private volatile Supplier<Optional<Membership>> members = Optional::empty;
-    private KeyAndCertificates shown;
+    private volatile Supplier<Optional<Membership>> membershipSource = Optional::empty;
+    private KeyAndCertificates presentedKeys;
 
-    private NodeTls(ServerConfig config, ServerConfig.Tls wanted) {
-        this.renewal = new SelfRenewal(wanted.folder());
+    private NodeTls(ServerConfig config, ServerConfig.Tls settings) {
+        this.renewal = new SelfRenewal(settings.folder());
         renewal.renewIfDue(Instant.now()); // the certificate may have expired while the server was off
-        this.folder = readFolder(config, wanted);
-        this.shown = folder.now().callers();
-        this.ports = new SecurePorts(folder, wanted.allowsPlain(), () -> hosts(config));
+        this.folder = readFolder(config, settings);
+        this.presentedKeys = folder.current().callers();
+        this.ports = new SecurePorts(folder, settings.allowsPlain(), () -> hosts(config));
     }
 
     /** @throws FatalCondition if the keys are invalid */
     static Optional<NodeTls> open(ServerConfig config) {
         try {
-            return config.tls().map(wanted -> new NodeTls(config, wanted));
+            return config.tls().map(settings -> new NodeTls(config, settings));
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage(NodeOption.TLS.flag() + ": " + e.getMessage());
         }
     }
 
     /** @throws IllegalArgumentException if a file is invalid */
-    static TlsFolder readFolder(ServerConfig config, ServerConfig.Tls wanted) {
+    static TlsFolder readFolder(ServerConfig config, ServerConfig.Tls settings) {
         // If plain text is allowed, the nodes can connect to each other even with a server-only certificate.
-        return new TlsFolder(wanted.folder(), config.peers().size() > 1 && !wanted.allowsPlain());
+        return new TlsFolder(settings.folder(), config.peers().size() > 1 && !settings.allowsPlain());
     }
 
     private Set<String> hosts(ServerConfig config) {
-        Stream<String> told = config.peers().values().stream().map(HostPort::host);
-        Stream<String> agreed = members.get().stream()
+        Stream<String> configured = config.peers().values().stream().map(HostPort::host);
+        Stream<String> memberHosts = membershipSource.get().stream()
                 .flatMap(known -> known.members().stream())
                 .map(Member::address)
                 .filter(address -> !address.isEmpty())
                 .map(address -> HostPort.parse("a member's address", address).host());
-        return Stream.concat(told, agreed).collect(Collectors.toSet());
+        return Stream.concat(configured, memberHosts).collect(Collectors.toSet());
     }
 
     SecurePorts ports() {
@@ -67,47 +71,48 @@ final class NodeTls implements AutoCloseable {
 
     /** Returns the key and certificate that the node presents to clients. */
     KeyAndCertificates keys() {
-        return folder.now().callers();
+        return folder.current().callers();
     }
 
     /** Sets the source of the current members, whose hosts are accepted as peers. */
-    void members(Supplier<Membership> known) {
-        members = () -> Optional.of(known.get());
+    void membershipSource(Supplier<Membership> known) {
+        membershipSource = () -> Optional.of(known.get());
     }
 
     /**
      * Renews the certificate if it is due, and reloads changed files. Called periodically.
      *
-     * @param renewed receives a renewed key and certificate for clients
+     * @param onRenewal receives a renewed key and certificate for clients
      */
-    void reloadIfChanged(Consumer<KeyAndCertificates> renewed) {
+    void reloadIfChanged(Consumer<KeyAndCertificates> onRenewal) {
         renewal.renewIfDue(Instant.now());
         folder.reloadIfChanged(Instant.now());
-        if (keys() != shown) {
-            shown = keys();
-            renewed.accept(shown);
+        if (keys() != presentedKeys) {
+            presentedKeys = keys();
+            onRenewal.accept(presentedKeys);
         }
     }
 
     /** Reports the expiry times of the node's and the reverse proxy's certificates. */
-    static void watchCertificates(
+    static void monitorCertificates(
             ServerConfig config, Optional<NodeTls> secured, MeterRegistry registry, CloseableStack parts) {
-        Optional<FrontCertificate> front = config.outside().frontCertificate().map(FrontCertificate::new);
+        Optional<FrontCertificate> front = config.external().frontCertificate().map(FrontCertificate::new);
         front.ifPresent(each -> parts.own(new PeriodicChecks(List.of(() -> each.reloadIfChanged(Instant.now()))))
                 .start());
-        end(
+        expiryGauge(
                 registry,
                 "dlsms.tls.certificate.end.seconds",
-                () -> secured.map(each -> each.folder.now().end()));
-        end(registry, "dlsms.tls.front.end.seconds", () -> front.flatMap(FrontCertificate::end));
+                () -> secured.map(each -> each.folder.current().expiry()));
+        expiryGauge(registry, "dlsms.tls.front.end.seconds", () -> front.flatMap(FrontCertificate::expiry));
         FunctionCounter.builder(
                         "dlsms.tls.refused",
                         secured,
-                        known -> known.map(each -> each.ports.refused()).orElse(0L))
+                        known ->
+                                known.map(each -> each.ports.failedHandshakes()).orElse(0L))
                 .register(registry);
     }
 
-    private static void end(MeterRegistry registry, String name, Supplier<Optional<Instant>> end) {
+    private static void expiryGauge(MeterRegistry registry, String name, Supplier<Optional<Instant>> end) {
         Gauge.builder(
                         name,
                         () -> end.get()

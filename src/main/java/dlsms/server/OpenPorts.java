@@ -1,6 +1,8 @@
 package dlsms.server;
 
 import dlsms.http.HttpPort;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.ServerConfig;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,15 +27,17 @@ record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, Ho
     }
 
     /** Returns all addresses as key=value pairs. */
-    String all() {
+    String describe() {
         return "node=" + config.id() + " grpc=" + grpc + " peer=" + peerText() + " http=" + http
                 + https.map(address -> " https=" + address).orElse("");
     }
 
     /** Logs the addresses, and warns about unusually exposed ports. */
     void log() {
-        LOG.info("event=open {}", all());
-        if (peer.map(HostPort::host).filter(config.bind()::opensPeersUnasked).isPresent()) {
+        LOG.info("event=open {}", describe());
+        if (peer.map(HostPort::host)
+                .filter(config.bind()::exposesPeerPortImplicitly)
+                .isPresent()) {
             LOG.warn(
                     "event=peer-port-open who reaches {} can speak as a node: name the address that the other nodes"
                             + " call with --peer-bind",

@@ -17,7 +17,7 @@ final class PeriodicChecks implements AutoCloseable {
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
 
     private final List<Runnable> checks;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Threads.named("periodic-checks").factory());
 
     PeriodicChecks(List<Runnable> checks) {
@@ -30,16 +30,16 @@ final class PeriodicChecks implements AutoCloseable {
     }
 
     void start(Duration delay, Duration interval) {
-        thread.scheduleWithFixedDelay(this::round, delay.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(this::runChecks, delay.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void round() {
+    private void runChecks() {
         for (Runnable check : checks) {
             try {
                 check.run();
             } catch (RuntimeException e) {
                 // A failed check must not stop later checks.
-                if (!thread.isShutdown()) {
+                if (!executor.isShutdown()) {
                     LOG.error("event=look-failed", e);
                 }
             }
@@ -48,6 +48,6 @@ final class PeriodicChecks implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -4,6 +4,11 @@ import dlsms.engine.transport.PeerServer;
 import dlsms.http.HttpPort;
 import dlsms.net.gate.Gate;
 import dlsms.net.tls.KeyAndCertificates;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import io.grpc.Server;
 import java.io.IOException;
 import java.util.Locale;
@@ -20,7 +25,7 @@ final class Ports {
         try {
             return server.start();
         } catch (IOException e) {
-            throw failed(option, address, e);
+            throw bindFailure(option, address, e);
         }
     }
 
@@ -29,45 +34,45 @@ final class Ports {
         try {
             server.start();
         } catch (IOException e) {
-            throw failed(NodeOption.PEERS.flag(), address, e);
+            throw bindFailure(NodeOption.PEERS.flag(), address, e);
         }
     }
 
     /** Opens the HTTP port. */
-    static HttpPort http(HostPort address, Map<String, Supplier<HttpPort.Page>> pages, Gate gate) {
+    static HttpPort openHttp(HostPort address, Map<String, Supplier<HttpPort.Page>> pages, Gate gate) {
         try {
             return new HttpPort(address.resolved(NodeOption.HTTP_PORT.flag()), pages, gate);
         } catch (IOException e) {
-            throw failed(NodeOption.HTTP_PORT.flag(), address, e);
+            throw bindFailure(NodeOption.HTTP_PORT.flag(), address, e);
         }
     }
 
     /** Opens the HTTPS port for browsers. */
-    static void https(ServerConfig config, HttpPort http, KeyAndCertificates keys) {
+    static void openHttps(ServerConfig config, HttpPort http, KeyAndCertificates keys) {
         HostPort address = config.httpsAddress();
         try {
-            http.listen(address.resolved(NodeOption.HTTPS_PORT.flag()), keys.managers());
+            http.listen(address.resolved(NodeOption.HTTPS_PORT.flag()), keys.keyManagerFactory());
         } catch (IOException e) {
             http.close();
-            throw failed(NodeOption.HTTPS_PORT.flag(), address, e);
+            throw bindFailure(NodeOption.HTTPS_PORT.flag(), address, e);
         }
     }
 
     /** Explains why a port could not be opened. */
-    static FatalCondition failed(String option, HostPort address, IOException failure) {
+    static FatalCondition bindFailure(String option, HostPort address, IOException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             // The JDK and the native transport throw different exception types, but both contain the system's error
             // message.
-            if (text(cause).contains("already in use")) {
+            if (messageOf(cause).contains("already in use")) {
                 String message = address + " is in use by another process (" + option + ")";
                 return new FatalCondition(ExitCode.PORT_IN_USE, message, failure);
             }
         }
         return new FatalCondition(
-                ExitCode.USAGE, "can't listen on " + address + " (" + option + "): " + text(failure), failure);
+                ExitCode.USAGE, "can't listen on " + address + " (" + option + "): " + messageOf(failure), failure);
     }
 
-    private static String text(Throwable failure) {
+    private static String messageOf(Throwable failure) {
         return failure.getMessage() == null
                 ? failure.toString()
                 : failure.getMessage().toLowerCase(Locale.ROOT);

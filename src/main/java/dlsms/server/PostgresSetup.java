@@ -1,14 +1,18 @@
 package dlsms.server;
 
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.storage.ConsistentView;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.node.Node;
 import dlsms.integration.projection.PostgresUrl;
 import dlsms.integration.projection.Projection;
 import dlsms.integration.projection.ProjectionLimits;
-import dlsms.integration.projection.Source;
+import dlsms.integration.projection.ProjectionSource;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.folder.NodeStorage;
+import dlsms.server.metrics.NodeMetrics;
+import dlsms.server.metrics.ProjectionMetrics;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -31,8 +35,8 @@ final class PostgresSetup {
             SeatListCache cache,
             CloseableStack parts) {
         Optional<Projection> projection =
-                config.outside().postgres().map(url -> parts.own(open(url, store, node, cache::changed)));
-        ProjectionMetrics.watch(metrics.registry(), projection, node.clock());
+                config.external().postgres().map(url -> parts.own(open(url, store, node, cache::invalidate)));
+        ProjectionMetrics.register(metrics.registry(), projection, node.clock());
         projection.ifPresent(Projection::start);
         return projection;
     }
@@ -40,22 +44,23 @@ final class PostgresSetup {
     /**
      * Creates the projection without starting it.
      *
-     * @param committed receives the branches that a transaction changed, each with its latest log index
+     * @param onCommit receives the branches that a transaction changed, each with its latest log index
      */
-    static Projection open(PostgresUrl url, NodeStorage store, Node loop, Consumer<SortedMap<String, Long>> committed) {
+    static Projection open(
+            PostgresUrl url, NodeStorage store, Node raftNode, Consumer<SortedMap<String, Long>> onCommit) {
         LOG.info("event=projecting to={}", url);
-        var source = new Source(
-                loop.view().self(),
+        var source = new ProjectionSource(
+                raftNode.view().self(),
                 () -> store.cluster().map(Cluster::id),
-                loop::leads,
+                raftNode::isLeader,
                 store.machine()::appliedIndex,
                 new Outbox(store.database()),
                 () -> ConsistentView.open(store.database()),
                 () -> store.machine().level().has(Behaviour.SEALED_AUDIT_LOG)
                         ? store.cluster().map(Cluster::tokenSecret)
                         : Optional.empty());
-        var projection = new Projection(url, source, ProjectionLimits.DEFAULT, committed);
-        store.machine().whenChanged(projection::wake);
+        var projection = new Projection(url, source, ProjectionLimits.DEFAULT, onCommit);
+        store.machine().onStateChanged(projection::wake);
         return projection;
     }
 }

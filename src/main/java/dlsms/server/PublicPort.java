@@ -1,6 +1,9 @@
 package dlsms.server;
 
 import dlsms.engine.transport.IoLoop;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.NodeOption;
+import dlsms.server.metrics.CallMetrics;
 import dlsms.service.grpc.GrpcApi;
 import dlsms.service.grpc.GrpcLimits;
 import dlsms.service.grpc.Gzip;
@@ -13,28 +16,29 @@ import java.util.concurrent.TimeUnit;
 final class PublicPort implements AutoCloseable {
 
     /** The grace period for in-flight calls when the node stops. */
-    static final Duration DRAIN_LIMIT = Duration.ofSeconds(5);
+    static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(5);
-    private static final Duration KEEP_ALIVE_MIN = Duration.ofSeconds(10);
-    private static final Duration KEEP_ALIVE = Duration.ofMinutes(1);
-    private static final Duration KEEP_ALIVE_ANSWER = Duration.ofSeconds(10);
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration KEEP_ALIVE_INTERVAL_MIN = Duration.ofSeconds(10);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Server server;
 
     /**
      * Opens the port.
      *
-     * @throws FatalCondition if it is in use
+     * @throws dlsms.server.exit.FatalCondition if it is in use
      */
     PublicPort(HostPort address, GrpcApi api, CallMetrics metrics, IoLoop io) {
         var builder = io.serve(
-                        NettyServerBuilder.forAddress(address.resolved(NodeOption.GRPC_PORT.flag())), api.gate()::watch)
+                        NettyServerBuilder.forAddress(address.resolved(NodeOption.GRPC_PORT.flag())),
+                        api.gate()::install)
                 // API handlers never block, so they can run on the I/O thread.
                 .directExecutor()
                 .addServices(api.publicServices())
                 .compressorRegistry(Gzip.registry())
-                .addStreamTracerFactory(api.streamWatch())
+                .addStreamTracerFactory(api.streamTracerFactory())
                 .intercept(metrics)
                 // A fixed window stops gRPC from sending pings to measure each connection.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
@@ -42,11 +46,11 @@ final class PublicPort implements AutoCloseable {
                 .maxInboundMessageSize(GrpcLimits.UPLOAD_BYTES_MAX)
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(GrpcLimits.CALLS_PER_CONNECTION_MAX)
-                .handshakeTimeout(HANDSHAKE_MAX.toSeconds(), TimeUnit.SECONDS)
-                .permitKeepAliveTime(KEEP_ALIVE_MIN.toSeconds(), TimeUnit.SECONDS)
+                .handshakeTimeout(HANDSHAKE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .permitKeepAliveTime(KEEP_ALIVE_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
-                .keepAliveTimeout(KEEP_ALIVE_ANSWER.toSeconds(), TimeUnit.SECONDS);
+                .keepAliveTime(KEEP_ALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         server = Ports.start(NodeOption.GRPC_PORT.flag(), address, builder.build());
     }
 
@@ -59,12 +63,12 @@ final class PublicPort implements AutoCloseable {
         server.shutdown();
     }
 
-    /** Waits up to {@link #DRAIN_LIMIT} for in-flight calls to finish. */
+    /** Waits up to {@link #DRAIN_TIMEOUT} for in-flight calls to finish. */
     @Override
     public void close() {
         server.shutdown();
         try {
-            if (!server.awaitTermination(DRAIN_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!server.awaitTermination(DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();
             }
         } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.service.Readiness.Lack;
+import dlsms.service.Readiness.NotReadyReason;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -15,48 +15,48 @@ import java.util.function.Supplier;
 final class ReadyWait {
 
     /** How long a node without a majority waits before READY. Connecting to a running node takes far less. */
-    static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(3);
+    static final Duration NO_MAJORITY_TIMEOUT = Duration.ofSeconds(3);
 
     /** The longest wait before READY, except while the node is receiving data. */
-    static final Duration LONGEST = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    private final Supplier<Optional<Lack>> lacks;
+    private final Supplier<Optional<NotReadyReason>> unmetCondition;
     private final BooleanSupplier reachesMajority;
 
     /** @param reachesMajority whether enough voters are connected to elect a leader */
-    ReadyWait(Supplier<Optional<Lack>> lacks, BooleanSupplier reachesMajority) {
-        this.lacks = lacks;
+    ReadyWait(Supplier<Optional<NotReadyReason>> unmetCondition, BooleanSupplier reachesMajority) {
+        this.unmetCondition = unmetCondition;
         this.reachesMajority = reachesMajority;
     }
 
     /**
      * Waits until READY may be printed, and returns the unmet readiness condition, if any.
      *
-     * @param over returns true to stop waiting
+     * @param isCancelled returns true to stop waiting
      */
-    Optional<Lack> await(BooleanSupplier over) {
-        long began = System.nanoTime();
-        Optional<Lack> lack = lacks.get();
-        while (lack.isPresent() && !over.getAsBoolean()) {
-            var waited = Duration.ofNanos(System.nanoTime() - began);
-            if (waited.compareTo(patience(lack.get(), reachesMajority.getAsBoolean())) >= 0) {
+    Optional<NotReadyReason> await(BooleanSupplier isCancelled) {
+        long startNanos = System.nanoTime();
+        Optional<NotReadyReason> unmet = unmetCondition.get();
+        while (unmet.isPresent() && !isCancelled.getAsBoolean()) {
+            var waited = Duration.ofNanos(System.nanoTime() - startNanos);
+            if (waited.compareTo(timeoutFor(unmet.get(), reachesMajority.getAsBoolean())) >= 0) {
                 break;
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            lack = lacks.get();
+            unmet = unmetCondition.get();
         }
-        return lack;
+        return unmet;
     }
 
     /** Returns how long the node delays READY while the given condition is unmet. */
-    static Duration patience(Lack lack, boolean reachesMajority) {
-        return switch (lack) {
+    static Duration timeoutFor(NotReadyReason unmet, boolean reachesMajority) {
+        return switch (unmet) {
             case MEMBERSHIP -> Duration.ZERO; // an operator adds the node after it has started
-            case LEADER -> reachesMajority ? LONGEST : WITHOUT_MAJORITY;
-            case LOOP, DISK, CALLS, ACCOUNTS, LEVEL -> LONGEST;
+            case LEADER -> reachesMajority ? TIMEOUT : NO_MAJORITY_TIMEOUT;
+            case LOOP, DISK, CALLS, ACCOUNTS, LEVEL -> TIMEOUT;
             case LOG, VOTE, STOPPING -> FOREVER; // the node is catching up with the leader, or stopping
         };
     }

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Level;
 import dlsms.service.ReleaseName;
 import java.util.Optional;
 

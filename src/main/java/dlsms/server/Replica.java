@@ -13,6 +13,14 @@ import dlsms.engine.transport.PeerService;
 import dlsms.engine.transport.TransportSettings;
 import dlsms.feature.doctor.Doctor;
 import dlsms.integration.auth.TokenKeyFingerprints;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.folder.DiskSpace;
+import dlsms.server.folder.MembersFile;
+import dlsms.server.folder.NodeStorage;
+import dlsms.server.metrics.NodeMetrics;
+import dlsms.server.metrics.StateTimeCheck;
+import dlsms.server.metrics.TimedLogStore;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +41,7 @@ final class Replica {
     private final Membership membersAtStart;
     private final PeerLinks links;
     private final Node node;
-    private final MemberAddressUpdater addresses;
+    private final MemberAddressUpdater addressUpdater;
     private final CompletableFuture<Void> diverged = new CompletableFuture<>();
     private final CompletableFuture<?> stopped;
 
@@ -49,47 +57,47 @@ final class Replica {
         this.io = io;
         this.parts = parts;
         RocksDatabase database = store.database();
-        transport = Tuning.transport(config, store, tokenKeys);
+        transport = Tuning.transportSettings(config, store, tokenKeys);
         membersAtStart = new FirstStart(config, transport, io).members(store);
         links = parts.own(new PeerLinks(transport, io, new RocksSnapshots(database)));
         node = parts.own(new Node(
-                Tuning.node(config, database.disk(), membersAtStart),
-                store.ports(links, io, log -> new TimedLog(log, metrics.writes()))));
-        addresses = new MemberAddressUpdater(config, node, links);
+                Tuning.nodeSettings(config, database.disk(), membersAtStart),
+                store.ports(links, io, log -> new TimedLogStore(log, metrics.logWriteTimer()))));
+        addressUpdater = new MemberAddressUpdater(config, node, links);
         stopped = CompletableFuture.anyOf(
                 node.stopped(),
-                belongsToOtherCluster(database),
-                AbandonedMember.watch(links, database),
+                watchForClusterMismatch(database),
+                ExcludedMemberCheck.watch(links, database),
                 database.damaged(),
                 diverged);
         var view = node.view();
         LOG.info("event=restored node={} last={} applied={}", config.id(), view.lastIndex(), view.appliedIndex());
-        monitor(store, tokenKeys, metrics);
+        startMonitoring(store, tokenKeys, metrics);
     }
 
     /** Returns a future that fails if this node's data belongs to a different cluster than the other members' data. */
-    private CompletableFuture<?> belongsToOtherCluster(RocksDatabase database) {
-        return links.outvoted().thenCompose(cluster -> {
+    private CompletableFuture<?> watchForClusterMismatch(RocksDatabase database) {
+        return links.foreignMajority().thenCompose(cluster -> {
             database.requireCluster(cluster);
             return new CompletableFuture<>();
         });
     }
 
-    private void monitor(NodeStorage store, TokenKeyFingerprints tokenKeys, NodeMetrics metrics) {
-        var space =
-                new DiskSpace(DiskSpace.Disk.of(config.data()), config.limits().diskReserveBytes(), node::diskHealth);
+    private void startMonitoring(NodeStorage store, TokenKeyFingerprints tokenKeys, NodeMetrics metrics) {
+        var space = new DiskSpace(
+                DiskSpace.Disk.of(config.data()), config.limits().diskReserveBytes(), node::reportDiskHealth);
         var time = new StateTimeCheck(config.id().value(), node.clock(), store.machine()::now);
-        metrics.watch(links);
-        metrics.watch(new Outbox(store.database()));
-        metrics.watch(store.machine().presence());
-        metrics.watch(node);
-        metrics.watch(space);
-        metrics.watch(time);
+        metrics.register(links);
+        metrics.register(new Outbox(store.database()));
+        metrics.register(store.machine().presence());
+        metrics.register(node);
+        metrics.register(space);
+        metrics.register(time);
         List<Runnable> checks = List.of(
                 space::checkFreeSpace,
                 new MembershipLogger(node)::logIfChanged,
                 time::compareWithClock,
-                addresses::recordMovedMember,
+                addressUpdater::recordMovedMember,
                 new MembersFile(config, node, store.database()::clusterId)::writeIfChanged,
                 new TokenKeyCheck(config.id().value(), tokenKeys)::compareSecrets);
         parts.own(new PeriodicChecks(checks)).start();
@@ -98,12 +106,12 @@ final class Replica {
     /** Opens the peer port and returns its address. Returns empty if the cluster has never had more than one node. */
     Optional<HostPort> openPeerPort(ServerServiceDefinition probe, Doctor doctor) {
         var service = new PeerService(transport, links, node, io, doctor::encodedNodeFindings, doctor::encodedHealth)
-                .with(probe);
+                .combinedWith(probe);
         Optional<HostPort> address = config.peerAddress(membersAtStart);
         address.ifPresent(each -> Ports.start(
                 each,
                 parts.own(new PeerServer(
-                        each.resolved("--peers"), service, io, transport.limits(), links::somebodyConnected))));
+                        each.resolved("--peers"), service, io, transport.limits(), links::onInboundConnection))));
         return address;
     }
 
@@ -139,7 +147,7 @@ final class Replica {
 
     /** Records changed member addresses in the log, and waits until that is done. */
     void recordAddresses() {
-        addresses.settle();
+        addressUpdater.recordAndWait();
     }
 
     /** Returns the future that must be completed exceptionally if this node's state diverges from the majority's. */

@@ -5,6 +5,9 @@ import dlsms.feature.seats.SeatListCodec;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
+import dlsms.server.folder.NodeStorage;
+import dlsms.server.metrics.CacheMetrics;
+import dlsms.server.metrics.NodeMetrics;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.slf4j.Logger;
@@ -17,18 +20,18 @@ record SeatListCache(AnswerCache<SeatList> answers) implements AutoCloseable {
 
     /** Creates the cache and connects to Redis in the background. */
     static SeatListCache open(Optional<RedisAddress> redis, NodeStorage store, NodeMetrics metrics) {
-        var watched = new CacheMetrics(metrics.registry());
+        var cacheMetrics = new CacheMetrics(metrics.registry());
         redis.ifPresent(address -> LOG.info("event=caching redis={}", address));
-        var place = new AnswerCache.Settings(redis, CacheSettings.DEFAULT);
-        var answers = new AnswerCache<>(place, new SeatListCodec(), store::cluster, watched.tookNanos());
+        var settings = new AnswerCache.Settings(redis, CacheSettings.DEFAULT);
+        var answers = new AnswerCache<>(settings, new SeatListCodec(), store::cluster, cacheMetrics.latencyRecorder());
         answers.start();
-        watched.watch(answers::figures);
+        cacheMetrics.register(answers::statistics);
         return new SeatListCache(answers);
     }
 
     /** Invalidates the cached lists of branches whose changes the projector has committed. */
-    void changed(SortedMap<String, Long> branches) {
-        answers.changed(branches);
+    void invalidate(SortedMap<String, Long> branches) {
+        answers.invalidate(branches);
     }
 
     @Override

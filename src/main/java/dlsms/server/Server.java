@@ -1,14 +1,14 @@
 package dlsms.server;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.LogTail;
 import dlsms.engine.transport.IoLoop;
 import dlsms.feature.account.Access;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.cluster.Backups;
-import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.cluster.OperatorServices;
 import dlsms.feature.doctor.LiveCluster;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.seats.SeatFeed;
@@ -16,6 +16,14 @@ import dlsms.http.HttpPort;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.Gate;
+import dlsms.server.config.HostPort;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.FailureExplainer;
+import dlsms.server.folder.NodeStorage;
+import dlsms.server.folder.OperatorToken;
+import dlsms.server.metrics.GateMetrics;
+import dlsms.server.metrics.NodeMetrics;
+import dlsms.server.metrics.StatusPages;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
 import dlsms.service.grpc.GrpcApi;
@@ -33,7 +41,7 @@ public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     /** The actor that the operator token in the data folder represents. */
-    private static final Actor OPERATOR = new Actor(new UserId(0), Role.STAFF, "operator");
+    private static final Actor OPERATOR_ACTOR = new Actor(new UserId(0), Role.STAFF, "operator");
 
     private final ServerConfig config;
     private final CloseableStack parts = new CloseableStack();
@@ -44,9 +52,9 @@ public final class Server implements AutoCloseable {
     private final OperatorToken operatorToken;
 
     // Empty until the node is open. The status pages and token validation are created earlier.
-    private volatile Optional<Gateway> opened = Optional.empty();
+    private volatile Optional<Gateway> openedGateway = Optional.empty();
 
-    /** Opens all components and ports, or throws a {@link FatalCondition}. */
+    /** Opens all components and ports, or throws a {@link dlsms.server.exit.FatalCondition}. */
     public Server(ServerConfig config) {
         this.config = config;
         try {
@@ -54,41 +62,41 @@ public final class Server implements AutoCloseable {
             var opening =
                     parts.own(new BackgroundOpening<>("store", () -> NodeStorage.open(config), NodeStorage::close));
             LOG.info("event=starting node={} data={}", config.id(), config.data());
-            var logging = CompletableFuture.runAsync(LogLines::takeJavaLogging);
-            var gate = new Gate(config.access().trustedProxies(), Tuning.filesMax());
+            var logging = CompletableFuture.runAsync(LogLines::bridgeJavaLogging);
+            var gate = new Gate(config.access().trustedProxies(), Tuning.openFilesMax());
             var tls = NodeTls.open(config).map(parts::own);
             var io = parts.own(new IoLoop(tls.map(NodeTls::ports)));
-            var metrics = parts.own(new NodeMetrics(config.outside().backups()));
-            NodeTls.watchCertificates(config, tls, metrics.registry(), parts);
-            var store = opening.opened();
+            var metrics = parts.own(new NodeMetrics(config.external().backups()));
+            NodeTls.monitorCertificates(config, tls, metrics.registry(), parts);
+            var store = opening.await();
             var tokens = new Tokens(
-                    config.access().tokenSecrets().with(store::cluster),
+                    config.access().tokenSecrets().resolve(store::cluster),
                     store::cluster,
                     this::now,
-                    config.access().stayMax());
+                    config.access().staySignedInMax());
             var web = new WebPort(config, gate, tls, StatusPages.of(metrics, this::readiness), parts);
 
-            replica = new Replica(config, store, io, tokens.prints(), metrics, parts);
-            tls.ifPresent(each -> each.members(replica::members));
+            replica = new Replica(config, store, io, tokens.fingerprints(), metrics, parts);
+            tls.ifPresent(each -> each.membershipSource(replica::members));
             var gateway = parts.own(new Gateway(replica.node(), store.machine()));
-            opened = Optional.of(gateway);
+            openedGateway = Optional.of(gateway);
             var passwords = parts.own(new Passwords(Tuning.PASSWORD_THREADS));
             var tasks = new BackgroundTasks(config, gateway, passwords, parts);
-            var backups = parts.own(new Backups(gateway, store::backup));
-            var cache = parts.own(SeatListCache.open(config.outside().redis(), store, metrics));
+            var backups = parts.own(new Backups(gateway, store::openBackup));
+            var cache = parts.own(SeatListCache.open(config.external().redis(), store, metrics));
             var projection = PostgresSetup.start(config, store, replica.node(), metrics, cache, parts);
             logging.join();
 
-            var messaging = parts.own(Messaging.start(config.outside(), gateway, store, metrics.registry()));
+            var messaging = parts.own(Messaging.start(config.external(), gateway, store, metrics.registry()));
             var notices = parts.own(new NoticeFeed(gateway, store.notices()));
             var useCases = UseCases.of(
                     gateway,
                     cache.answers(),
                     notices,
-                    messaging.codes(),
-                    messaging.notifications(),
-                    config.outside().site());
-            var upkeep = Upkeep.of(gateway, new LogTail(store.log()), projection);
+                    messaging.codeSender(),
+                    messaging.notificationSender(),
+                    config.external().site());
+            var upkeep = OperatorServices.of(gateway, new LogTail(store.log()), projection);
             var audit = new AuditLog(gateway, upkeep.projections(), store.events());
             var signIn = SignInSettings.signInMethods(config.access(), replica.wrongPasswords());
             var access = Access.of(
@@ -98,19 +106,19 @@ public final class Server implements AutoCloseable {
                     signIn,
                     useCases.messageSettings().ownerMails(),
                     config.access().allowUnauthenticated());
-            parts.<AutoCloseable>own(access.accounts()::sendWaitingMails);
+            parts.<AutoCloseable>own(access.accounts()::sendPendingMails);
             var seatFeed = parts.own(new SeatFeed(gateway));
             var doctor = DoctorSetup.create(
                     config,
                     gateway,
                     upkeep.projections(),
                     messaging.queues(),
-                    tokens.prints(),
+                    tokens.fingerprints(),
                     replica.links()::diagnose);
             var services =
                     new ApiServices(useCases, upkeep, backups, access, seatFeed, audit, messaging.queues(), doctor);
             var api = parts.own(services.api(gate, config));
-            GateMetrics.watch(
+            GateMetrics.register(
                     metrics.registry(), api, access.attempts(), access.guard().sessions());
 
             Optional<HostPort> peerAddress = replica.openPeerPort(api.probe(), doctor);
@@ -119,13 +127,13 @@ public final class Server implements AutoCloseable {
             replica.start();
             tasks.start(replica, useCases.noticeList(), metrics.registry());
             var cluster = new LiveCluster(gateway, doctor, replica.links()::readHealth);
-            tasks.startDailyChecks(cluster, messaging.operator());
+            tasks.startDailyChecks(cluster, messaging.operatorMailer());
             ports = OpenPorts.of(config, publicPort.port(), peerAddress, httpPort);
             ports.log();
 
             // Signing the first token and registering process metrics are slow, so both run on background threads.
-            operatorToken = parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR, "")));
-            Threads.named("metrics").start(metrics::watchProcess);
+            operatorToken = parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR_ACTOR, "")));
+            Threads.named("metrics").start(metrics::registerProcessMetrics);
         } catch (RuntimeException | Error e) {
             parts.close();
             throw FailureExplainer.explain(e);
@@ -133,26 +141,28 @@ public final class Server implements AutoCloseable {
     }
 
     private Optional<Readiness> readiness() {
-        return opened.map(Gateway::readiness);
+        return openedGateway.map(Gateway::readiness);
     }
 
     /** Returns the cluster's time. No token is issued or checked before the node exists. */
     private Instant now() {
-        return opened.map(gateway -> gateway.node().clock().instant()).orElseGet(InstantSource.system()::instant);
+        return openedGateway
+                .map(gateway -> gateway.node().clock().instant())
+                .orElseGet(InstantSource.system()::instant);
     }
 
     /** Returns the line that lists the open ports for scripts. Print it after {@link #awaitReady} has returned. */
     public String readyLine() {
-        return "READY " + ports.all() + " data=" + config.data();
+        return "READY " + ports.describe() + " data=" + config.data();
     }
 
     /**
      * Waits until the node is ready, stops, or reaches the {@link ReadyWait} timeout. Returns the unmet readiness
      * condition, if any.
      */
-    Optional<Readiness.Lack> awaitReady() {
-        var wait = new ReadyWait(readiness().orElseThrow()::lacks, replica::reachesMajority);
-        Optional<Readiness.Lack> lack = wait.await(stopped()::isDone);
+    Optional<Readiness.NotReadyReason> awaitReady() {
+        var wait = new ReadyWait(readiness().orElseThrow()::notReadyReason, replica::reachesMajority);
+        Optional<Readiness.NotReadyReason> unmet = wait.await(stopped()::isDone);
         replica.recordAddresses();
         if (!stopped().isDone()) {
             operatorToken.writeIfMissing();
@@ -163,16 +173,16 @@ public final class Server implements AutoCloseable {
                 ports.grpc(),
                 ports.peerText(),
                 ports.http(),
-                lack.map(Readiness.Lack::word).orElse("nothing"));
+                unmet.map(Readiness.NotReadyReason::code).orElse("nothing"));
         Threads.named("prepare").start(this::warmUp);
-        return lack;
+        return unmet;
     }
 
     /** Warms up the API for the first calls. Runs after READY, so that it doesn't delay startup. */
     private void warmUp() {
-        GrpcApi.prepare();
-        httpPort.prepare();
-        SignInSettings.warn(config);
+        GrpcApi.warmUp();
+        httpPort.warmUp();
+        SignInSettings.logProblems(config);
     }
 
     /** Returns a future that completes exceptionally when the node has failed and the process must exit. */
@@ -185,7 +195,7 @@ public final class Server implements AutoCloseable {
     public void close() {
         readiness().ifPresent(Readiness::stopping);
         publicPort.refuseNewCalls();
-        LeadershipHandover.from(replica.node());
+        LeadershipHandover.transfer(replica.node());
         parts.close();
     }
 }

@@ -1,11 +1,15 @@
 package dlsms.server;
 
 import dlsms.feature.account.Access;
+import dlsms.integration.auth.OidcAuthenticator;
 import dlsms.integration.auth.SignInCheck;
-import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.ldap.UniversityDirectory;
-import dlsms.integration.ldap.WrongPasswords;
+import dlsms.integration.ldap.WrongPasswordCounter;
 import dlsms.net.proxy.OutgoingProxy;
+import dlsms.server.config.Environment;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.FatalCondition;
 import dlsms.threads.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +28,7 @@ public final class SignInSettings {
     private static final Logger LOG = LoggerFactory.getLogger(SignInSettings.class);
 
     /** A placeholder for the node id, which the configuration requires. */
-    private static final String ANY_ID = "test";
+    private static final String PLACEHOLDER_NODE_ID = "test";
 
     private SignInSettings() {}
 
@@ -43,9 +47,9 @@ public final class SignInSettings {
      */
     public static List<Report> test(Map<NodeOption, String> options, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
-        all.putIfAbsent(NodeOption.ID.variable(), ANY_ID);
+        all.putIfAbsent(NodeOption.ID.variable(), PLACEHOLDER_NODE_ID);
         ServerConfig config = ServerConfig.read(options, all);
-        config.outside().outgoingProxy().ifPresent(OutgoingProxy::install);
+        config.external().outgoingProxy().ifPresent(OutgoingProxy::install);
         List<SignInCheck> checks = config.access().signInChecks();
         if (checks.isEmpty()) {
             throw FatalCondition.usage("no service is configured: see --oidc, --cas, --sso-proxy and --ldap");
@@ -54,14 +58,14 @@ public final class SignInSettings {
     }
 
     private static Report report(SignInCheck check) {
-        SignInCheck.Findings found = check.run();
-        return new Report(check.subject(), found.problems(), found.notes());
+        SignInCheck.Findings findings = check.run();
+        return new Report(check.description(), findings.problems(), findings.notes());
     }
 
-    static Access.SignIn signInMethods(ServerConfig.Access config, WrongPasswords wrong) {
-        return new Access.SignIn(
-                config.university().map(UniversityAccounts::new),
-                config.directory().map(settings -> new UniversityDirectory(settings, wrong)),
+    static Access.SignInConfig signInMethods(ServerConfig.Access config, WrongPasswordCounter wrongPasswords) {
+        return new Access.SignInConfig(
+                config.university().map(OidcAuthenticator::new),
+                config.directory().map(settings -> new UniversityDirectory(settings, wrongPasswords)),
                 config.cas(),
                 config.proxy(),
                 config.passwords(),
@@ -69,13 +73,13 @@ public final class SignInSettings {
     }
 
     /** Logs a warning for each problem found in a sign-in service. The node starts even if nobody can sign in. */
-    static void warn(ServerConfig config) {
+    static void logProblems(ServerConfig config) {
         for (SignInCheck check : config.access().signInChecks()) {
             Threads.named("sign-in-check")
                     .start(() -> check.run()
                             .problems()
-                            .forEach(why ->
-                                    LOG.warn("event=sign-in-broken with=\"{}\" why=\"{}\"", check.subject(), why)));
+                            .forEach(problem -> LOG.warn(
+                                    "event=sign-in-broken with=\"{}\" why=\"{}\"", check.description(), problem)));
         }
     }
 
@@ -84,7 +88,7 @@ public final class SignInSettings {
      *
      * @throws FatalCondition if the file can't be read
      */
-    public static Map<String, String> variables(Path file) {
+    public static Map<String, String> readVariables(Path file) {
         Map<String, String> variables = new TreeMap<>();
         try {
             // Unlike Files.readAllLines, this accepts other encodings, such as a comment in Latin-1.

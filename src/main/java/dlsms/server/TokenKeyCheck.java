@@ -12,29 +12,29 @@ final class TokenKeyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(TokenKeyCheck.class);
 
     private final String node;
-    private final TokenKeyFingerprints prints;
-    private SortedSet<String> known = new TreeSet<>();
+    private final TokenKeyFingerprints fingerprints;
+    private SortedSet<String> lastDiffering = new TreeSet<>();
 
-    TokenKeyCheck(String node, TokenKeyFingerprints prints) {
+    TokenKeyCheck(String node, TokenKeyFingerprints fingerprints) {
         this.node = node;
-        this.prints = prints;
+        this.fingerprints = fingerprints;
     }
 
     /** Compares the nodes' token secrets. Called periodically. */
     void compareSecrets() {
-        SortedSet<String> now = prints.differing();
-        if (now.equals(known)) {
+        SortedSet<String> differing = fingerprints.mismatchedNodes();
+        if (differing.equals(lastDiffering)) {
             return;
         }
-        known = now;
-        if (now.isEmpty()) {
+        lastDiffering = differing;
+        if (differing.isEmpty()) {
             LOG.info("event=token-secrets-agree node={}", node);
         } else {
             LOG.warn(
                     "event=token-secrets-differ node={} from={} who logs in at one of them is logged out at the other:"
                             + " give all nodes the same --jwt-secret-file",
                     node,
-                    String.join(",", now));
+                    String.join(",", differing));
         }
     }
 }

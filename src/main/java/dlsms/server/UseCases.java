@@ -2,11 +2,11 @@ package dlsms.server;
 
 import dlsms.feature.loans.Allocations;
 import dlsms.feature.loans.Loans;
-import dlsms.feature.messages.EmailCodeSender;
 import dlsms.feature.messages.LinkedActions;
 import dlsms.feature.messages.MessageSettings;
-import dlsms.feature.messages.NotificationSender;
-import dlsms.feature.messages.PushSubscriptions;
+import dlsms.feature.messages.mail.EmailCodeSender;
+import dlsms.feature.messages.push.NotificationSender;
+import dlsms.feature.messages.push.PushSubscriptions;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.notices.NoticeList;
 import dlsms.feature.presence.Gates;

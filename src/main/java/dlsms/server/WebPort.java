@@ -3,11 +3,12 @@ package dlsms.server;
 import dlsms.feature.account.Access;
 import dlsms.http.HttpPort;
 import dlsms.http.OldClients;
-import dlsms.http.SignInPages;
+import dlsms.http.signin.SignInRoutes;
 import dlsms.net.gate.Gate;
 import dlsms.original.OriginalRoutes;
+import dlsms.server.config.ServerConfig;
 import dlsms.service.Gateway;
-import dlsms.service.WallClocks;
+import dlsms.service.LocalTimeResolver;
 import dlsms.service.grpc.DirectCalls;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,8 +35,8 @@ final class WebPort {
         this.tls = tls;
         this.parts = parts;
         Supplier<HttpPort> open = () -> {
-            HttpPort port = Ports.http(config.httpAddress(), statusPages, gate);
-            tls.ifPresent(each -> Ports.https(config, port, each.keys()));
+            HttpPort port = Ports.openHttp(config.httpAddress(), statusPages, gate);
+            tls.ifPresent(each -> Ports.openHttps(config, port, each.keys()));
             return port;
         };
         this.opening = parts.own(new BackgroundOpening<>("http", open, HttpPort::close));
@@ -46,17 +47,17 @@ final class WebPort {
         var oldClients = OldClients.of(config.access().oldClientsRelease());
         FunctionCounter.builder("dlsms.old.client.calls", oldClients, OldClients::calls)
                 .register(registry);
-        HttpPort port = opening.opened();
+        HttpPort port = opening.await();
         port.open(
                 calls,
                 OriginalRoutes::all,
-                new WallClocks(gateway),
+                new LocalTimeResolver(gateway),
                 config.access().corsOrigins(),
-                SignInPages.routes(access, calls),
+                SignInRoutes.routes(access, calls),
                 gateway::translations,
                 oldClients);
-        tls.ifPresent(each -> parts.own(
-                        new PeriodicChecks(List.of(() -> each.reloadIfChanged(keys -> port.renew(keys.managers())))))
+        tls.ifPresent(each -> parts.own(new PeriodicChecks(
+                        List.of(() -> each.reloadIfChanged(keys -> port.updateKeys(keys.keyManagerFactory())))))
                 .start());
         AutoCloseable refuseNewCalls = port::refuseNewCalls;
         parts.own(refuseNewCalls); // closed before the components that handle calls

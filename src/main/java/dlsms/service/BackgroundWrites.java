@@ -1,8 +1,8 @@
 package dlsms.service;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -18,12 +18,12 @@ public final class BackgroundWrites {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundWrites.class);
 
-    private static final int WAITING_MAX = 10_000;
-    private static final Duration ATTEMPT_MAX = Duration.ofSeconds(3);
-    private static final long RETRY_MILLIS = 1_000;
+    private static final int PENDING_MAX = 10_000;
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
+    private static final long RETRY_DELAY_MILLIS = 1_000;
 
     private final Gateway gateway;
-    private final Semaphore free = new Semaphore(WAITING_MAX);
+    private final Semaphore retrySlots = new Semaphore(PENDING_MAX);
 
     public BackgroundWrites(Gateway gateway) {
         this.gateway = gateway;
@@ -32,35 +32,35 @@ public final class BackgroundWrites {
     /**
      * Proposes a command, and returns the result of the first attempt.
      *
-     * @param whenOver runs when no further attempt follows
+     * @param onDone runs when no further attempt follows
      */
-    public CompletableFuture<Result<Outcome>> propose(Actor actor, SeatCommand command, Runnable whenOver) {
-        var call = new Call(actor, UUID.randomUUID().toString(), ATTEMPT_MAX, Call.Freshness.LINEARIZABLE);
+    public CompletableFuture<Result<Outcome>> propose(Actor actor, LibraryCommand command, Runnable onDone) {
+        var call = new Call(actor, UUID.randomUUID().toString(), ATTEMPT_TIMEOUT, Call.Freshness.LINEARIZABLE);
         return attempt(call, command).whenComplete((result, error) -> {
             if (!isUnanswered(result)) {
-                whenOver.run();
-            } else if (free.tryAcquire()) {
-                retry(call, command, whenOver);
+                onDone.run();
+            } else if (retrySlots.tryAcquire()) {
+                retry(call, command, onDone);
             } else {
                 LOG.warn("event=write-dropped command={}", command.getClass().getSimpleName());
-                whenOver.run();
+                onDone.run();
             }
         });
     }
 
-    private void retry(Call call, SeatCommand command, Runnable whenOver) {
-        gateway.later(RETRY_MILLIS)
+    private void retry(Call call, LibraryCommand command, Runnable onDone) {
+        gateway.delayedExecutor(RETRY_DELAY_MILLIS)
                 .execute(() -> attempt(call, command).whenComplete((result, error) -> {
                     if (isUnanswered(result) && !gateway.isClosed()) {
-                        retry(call, command, whenOver);
+                        retry(call, command, onDone);
                     } else {
-                        free.release();
-                        whenOver.run();
+                        retrySlots.release();
+                        onDone.run();
                     }
                 }));
     }
 
-    private CompletableFuture<Result<Outcome>> attempt(Call call, SeatCommand command) {
+    private CompletableFuture<Result<Outcome>> attempt(Call call, LibraryCommand command) {
         return gateway.propose(call, command, answer -> answer.outcome());
     }
 

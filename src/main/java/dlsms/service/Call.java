@@ -1,7 +1,7 @@
 package dlsms.service;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.User;
+import dlsms.core.model.Actor;
+import dlsms.core.model.User;
 import dlsms.engine.node.Clock;
 import dlsms.engine.node.Deadline;
 import dlsms.net.gate.CallerAddress;
@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
  * @param requestId an id chosen by the caller to deduplicate retries of a write, or empty
  * @param timeout how much longer the caller will wait
  * @param freshness the consistency that reads require
- * @param gone returns whether the caller has stopped waiting before the timeout; must be thread-safe
- * @param from the caller's address
+ * @param isCancelled returns whether the caller has stopped waiting before the timeout; must be thread-safe
+ * @param address the caller's address
  * @param inputHash a hash of the request message, or empty; see {@link Gateway#orFirstOutcome}
  */
 public record Call(
@@ -25,8 +25,8 @@ public record Call(
         String requestId,
         Duration timeout,
         Freshness freshness,
-        BooleanSupplier gone,
-        CallerAddress from,
+        BooleanSupplier isCancelled,
+        CallerAddress address,
         String inputHash) {
 
     public Call(
@@ -34,9 +34,9 @@ public record Call(
             String requestId,
             Duration timeout,
             Freshness freshness,
-            BooleanSupplier gone,
-            CallerAddress from) {
-        this(actor, requestId, timeout, freshness, gone, from, "");
+            BooleanSupplier isCancelled,
+            CallerAddress address) {
+        this(actor, requestId, timeout, freshness, isCancelled, address, "");
     }
 
     /** Creates a call that is never cancelled and whose address is unknown. */
@@ -62,28 +62,28 @@ public record Call(
     }
 
     /** Returns a copy of this call with an authenticated user as the actor. */
-    public Call by(User user) {
-        return by(Actor.of(user));
+    public Call withActor(User user) {
+        return withActor(Actor.of(user));
     }
 
     /** Returns a copy of this call with a different actor. */
-    public Call by(Actor other) {
-        return new Call(other, requestId, timeout, freshness, gone, from, inputHash);
+    public Call withActor(Actor other) {
+        return new Call(other, requestId, timeout, freshness, isCancelled, address, inputHash);
     }
 
     /** Returns a copy of this call with a reason to show to the affected users. */
-    public Call because(String reason) {
-        return new Call(actor.because(reason), requestId, timeout, freshness, gone, from, inputHash);
+    public Call withReason(String reason) {
+        return new Call(actor.withReason(reason), requestId, timeout, freshness, isCancelled, address, inputHash);
     }
 
     /** Returns a copy of this call with a different request id, for one step of a larger operation. */
-    public Call as(String part) {
-        return new Call(actor, part, timeout, freshness, gone, from);
+    public Call withRequestId(String newRequestId) {
+        return new Call(actor, newRequestId, timeout, freshness, isCancelled, address);
     }
 
     /** Returns a copy of this call for a further step, with a request id derived from this call's, if it has one. */
-    public Call part(String name) {
-        return as(
+    public Call forStep(String name) {
+        return withRequestId(
                 requestId.isEmpty()
                         ? ""
                         : UUID.nameUUIDFromBytes((requestId + name).getBytes(StandardCharsets.UTF_8))
@@ -92,21 +92,21 @@ public record Call(
 
     /** Returns a copy of this call whose retries are recognized by this hash, whatever command they result in. */
     public Call withInputHash(String hash) {
-        return new Call(actor, requestId, timeout, freshness, gone, from, hash);
+        return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash);
     }
 
     /** Returns a copy of this call with the given remaining time as its timeout. */
-    public Call within(Duration left) {
-        return new Call(actor, requestId, left, freshness, gone, from, inputHash);
+    public Call withTimeout(Duration remaining) {
+        return new Call(actor, requestId, remaining, freshness, isCancelled, address, inputHash);
     }
 
     /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */
-    public Call here(long minIndex) {
-        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), gone, from, inputHash);
+    public Call withLocalRead(long minIndex) {
+        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), isCancelled, address, inputHash);
     }
 
     /** Returns the deadline of this call, counting the timeout from now. */
     public Deadline deadline(Clock clock) {
-        return Deadline.in(timeout, clock, gone);
+        return Deadline.in(timeout, clock, isCancelled);
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.service;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.Permission;
-import dlsms.core.seat.value.Rights;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.UserRoles;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.UserAccessCache;
 import dlsms.integration.auth.AttemptLimiter;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.integration.auth.StrictMode;
@@ -35,12 +35,12 @@ public final class CallGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallGuard.class);
 
-    private static final String BEARER = "bearer ";
-    private static final Actor NOBODY = new Actor(new UserId(0), Role.STUDENT, "anonymous");
-    private static final Actor ANYBODY = new Actor(new UserId(0), Role.STAFF, "unauthenticated");
+    private static final String BEARER_PREFIX = "bearer ";
+    private static final Actor ANONYMOUS = new Actor(new UserId(0), Role.STUDENT, "anonymous");
+    private static final Actor UNAUTHENTICATED_STAFF = new Actor(new UserId(0), Role.STAFF, "unauthenticated");
 
     /** A wrong password has a log event of its own, and asking for the second factor is a step of the sign-in. */
-    private static final Set<String> NOT_LOGGED =
+    private static final Set<String> UNLOGGED_REASONS =
             Set.of("CREDENTIALS_WRONG", Refusal.SECOND_FACTOR_NEEDED.name(), Refusal.SECOND_FACTOR_MISSING.name());
 
     private final Gateway gateway;
@@ -49,7 +49,7 @@ public final class CallGuard {
     private final AttemptLimiter attempts;
     private final boolean allowUnauthenticated;
     private final boolean isStrict;
-    private final RateLimiter<CallerAddress> loggedRefusals =
+    private final RateLimiter<CallerAddress> refusalLogLimiter =
             new RateLimiter<>(System::nanoTime, 100, Duration.ofSeconds(1), 10_000);
 
     public CallGuard(
@@ -74,7 +74,7 @@ public final class CallGuard {
      * @param token the bearer token as it was sent, or an empty string. For a method that anybody may call, it has not
      *     been verified
      */
-    public record Admitted(Actor actor, CallTerms terms, BooleanSupplier isRevoked, String token) {
+    public record Admitted(Actor actor, RequestOptions options, BooleanSupplier isRevoked, String token) {
 
         @Override
         public String toString() {
@@ -88,13 +88,13 @@ public final class CallGuard {
      *
      * @param reached the port limit that the call has already exceeded, if any
      */
-    public Optional<Failure.Busy> busy(MethodRule method, Optional<Limit> reached) {
+    public Optional<Failure.Busy> checkOverload(MethodRule method, Optional<Limit> reached) {
         if (reached.isPresent()) {
             return Optional.of(Failure.Busy.of(reached.get()));
         }
         return switch (method.effect()) {
-            case READS -> gateway.refusesRead();
-            case WRITES -> gateway.refusesWrite();
+            case READS -> gateway.checkReadOverload();
+            case WRITES -> gateway.checkWriteOverload();
             case OPERATES, ANSWERS -> Optional.empty();
         };
     }
@@ -103,30 +103,34 @@ public final class CallGuard {
      * Authenticates the caller and checks that the caller may use the method.
      *
      * @param metadata returns the value of a metadata key, or empty if the caller didn't send the key
-     * @param flaw an error that the protocol layer found in the call; reported only after successful authentication
+     * @param protocolError an error that the protocol layer found in the call; reported only after successful
+     *     authentication
      */
     public Result<Admitted> admit(
             MethodRule method,
             Function<String, Optional<String>> metadata,
             CallerAddress from,
-            Optional<Failure> flaw) {
-        Optional<String> token = metadata.apply(AUTHORIZATION).map(CallGuard::token);
-        return actor(method, token, from)
-                .flatMap(actor -> Inputs.check(flaw)
-                        .flatMap(fine -> CallTerms.read(metadata))
-                        .flatMap(terms -> Inputs.check(mayCall(method, actor))
-                                .map(fine -> new Admitted(
-                                        actor, terms, revocation(method, actor.user(), token), token.orElse("")))));
+            Optional<Failure> protocolError) {
+        Optional<String> token = metadata.apply(AUTHORIZATION).map(CallGuard::bearerToken);
+        return authenticate(method, token, from)
+                .flatMap(actor -> Inputs.check(protocolError)
+                        .flatMap(ignored -> RequestOptions.read(metadata))
+                        .flatMap(options -> Inputs.check(checkPermitted(method, actor))
+                                .map(ignored -> new Admitted(
+                                        actor,
+                                        options,
+                                        revocationCheck(method, actor.user(), token),
+                                        token.orElse("")))));
     }
 
-    /** In a strict installation, refuses a person who hasn't signed in within {@link StrictMode#RECENT_SIGN_IN}. */
-    public Optional<Failure> needsRecentSignIn(String token) {
+    /** In a strict installation, refuses a person who hasn't signed in within {@link StrictMode#SIGN_IN_AGE_MAX}. */
+    public Optional<Failure> checkRecentSignIn(String token) {
         return isStrict
                         && tokens.verify(token) instanceof TokenStatus.Valid valid
                         && valid.isSession()
                         && valid.origin()
-                                .signIn()
-                                .plus(StrictMode.RECENT_SIGN_IN)
+                                .signInTime()
+                                .plus(StrictMode.SIGN_IN_AGE_MAX)
                                 .isBefore(tokens.now())
                 ? Optional.of(new Failure.Rejected(Refusal.SIGN_IN_AGAIN.rejected()))
                 : Optional.empty();
@@ -136,33 +140,37 @@ public final class CallGuard {
     public UserId personOf(String token) {
         return tokens.verify(token) instanceof TokenStatus.Valid valid
                 ? valid.isSession() ? valid.actor().user() : valid.origin().issuer()
-                : NOBODY.user();
+                : ANONYMOUS.user();
     }
 
     /** Logs a call that was refused for its credentials or permissions, at most one a second per address after 100. */
     public void logRefusal(String method, Problem problem, Optional<String> authorization, CallOrigin from) {
         boolean isRefusal = problem.kind() == Problem.Kind.PERMISSION || problem.kind() == Problem.Kind.UNAUTHENTICATED;
-        if (isRefusal && !NOT_LOGGED.contains(problem.reason()) && loggedRefusals.waitMillis(from.address()) == 0) {
-            loggedRefusals.spend(from.address());
-            UserId user = authorization.map(CallGuard::token).map(this::verify).orElse(null)
-                            instanceof TokenStatus.Valid valid
-                    ? valid.actor().user()
-                    : NOBODY.user();
+        if (isRefusal
+                && !UNLOGGED_REASONS.contains(problem.reason())
+                && refusalLogLimiter.waitMillis(from.address()) == 0) {
+            refusalLogLimiter.consume(from.address());
+            UserId user =
+                    authorization.map(CallGuard::bearerToken).map(this::verify).orElse(null)
+                                    instanceof TokenStatus.Valid valid
+                            ? valid.actor().user()
+                            : ANONYMOUS.user();
             LOG.info("event=call-refused method={} reason={} user={} {}", method, problem.reason(), user, from);
         }
     }
 
-    private static Optional<Failure> mayCall(MethodRule method, Actor actor) {
-        boolean may = method.callers() != Callers.PERMITTED || !actor.rights().isNone();
-        return may ? Optional.empty() : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+    private static Optional<Failure> checkPermitted(MethodRule method, Actor actor) {
+        boolean isAllowed =
+                method.callers() != Callers.PERMITTED || !actor.rights().isNone();
+        return isAllowed ? Optional.empty() : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
     }
 
     /** Watches for a sign-out during a stream. Other calls end too soon for that to matter. */
-    private BooleanSupplier revocation(MethodRule method, UserId user, Optional<String> sent) {
+    private BooleanSupplier revocationCheck(MethodRule method, UserId user, Optional<String> sent) {
         if (method.time() != MethodRule.Time.ENDLESS) {
             return () -> false;
         }
-        UserRoles roles = gateway.machine().roles();
+        UserAccessCache roles = gateway.machine().userAccess();
         Optional<Instant> before = roles.signedOut(user);
         TokenStatus token = sent.map(this::verify).orElseGet(TokenStatus.Invalid::new);
         return () -> !roles.signedOut(user).equals(before)
@@ -170,12 +178,14 @@ public final class CallGuard {
                 || gateway.machine().accounts().isRemoved(user);
     }
 
-    private Result<Actor> actor(MethodRule method, Optional<String> token, CallerAddress from) {
+    private Result<Actor> authenticate(MethodRule method, Optional<String> token, CallerAddress from) {
         if (method.callers() == Callers.ANYBODY) {
-            return Result.ok(NOBODY);
+            return Result.ok(ANONYMOUS);
         }
         if (token.isEmpty()) {
-            return allowUnauthenticated ? Result.ok(ANYBODY) : unauthenticated(Failure.Credentials.TOKEN_REQUIRED);
+            return allowUnauthenticated
+                    ? Result.ok(UNAUTHENTICATED_STAFF)
+                    : unauthenticated(Failure.CredentialsError.TOKEN_REQUIRED);
         }
         TokenStatus status = verify(token.get());
         // Read the rights first. A promotion that ends the token is then seen to have ended it.
@@ -188,17 +198,17 @@ public final class CallGuard {
                                 valid.actor().user(),
                                 Role.STUDENT,
                                 valid.actor().name()))
-                        : unauthenticated(Failure.Credentials.TOKEN_EXPIRED);
+                        : unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED);
             case TokenStatus.Valid valid -> {
-                attempts.uses(valid.studentId(), from);
-                gateway.machine().accounts().use(valid.actor().user());
-                Rights rights = limited(held, valid.origin());
+                attempts.recordUse(valid.studentId(), from);
+                gateway.machine().accounts().recordUse(valid.actor().user());
+                Rights rights = limitByIssuer(held, valid.origin());
                 yield refusal(method, valid, held, rights)
-                        .map(why -> Result.<Actor>failed(new Failure.Rejected(why.rejected())))
-                        .orElseGet(() -> Result.ok(valid.actor().with(method.applicable(rights))));
+                        .map(reason -> Result.<Actor>failed(new Failure.Rejected(reason.rejected())))
+                        .orElseGet(() -> Result.ok(valid.actor().with(method.applicableRights(rights))));
             }
-            case TokenStatus.Expired expired -> unauthenticated(Failure.Credentials.TOKEN_EXPIRED);
-            case TokenStatus.Invalid invalid -> unauthenticated(Failure.Credentials.TOKEN_INVALID);
+            case TokenStatus.Expired expired -> unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED);
+            case TokenStatus.Invalid invalid -> unauthenticated(Failure.CredentialsError.TOKEN_INVALID);
             case TokenStatus.NoSecret none -> Result.failed(Failure.NO_TOKEN_SECRET);
         };
     }
@@ -216,9 +226,9 @@ public final class CallGuard {
     }
 
     /** Returns the token in an Authorization header, or an empty string for another scheme. */
-    private static String token(String authorization) {
-        return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? authorization.substring(BEARER.length()).strip()
+    private static String bearerToken(String authorization) {
+        return authorization.regionMatches(true, 0, BEARER_PREFIX, 0, BEARER_PREFIX.length())
+                ? authorization.substring(BEARER_PREFIX.length()).strip()
                 : "";
     }
 
@@ -231,16 +241,16 @@ public final class CallGuard {
      * a screen even if registration is disabled.
      */
     private static boolean isScreen(TokenStatus.Valid valid) {
-        return OwnIds.isScreen(valid.studentId());
+        return MachineAccountIds.isScreen(valid.studentId());
     }
 
     /** Keeps a key from administering anything that its issuer could not. Programs that serve people keep running. */
-    private Rights limited(Rights rights, TokenStatus.Origin origin) {
+    private Rights limitByIssuer(Rights rights, TokenStatus.Origin origin) {
         UserId issuer = origin.issuer();
         boolean isLimited = origin.byAdministrator() && rights.has(Permission.OPERATE)
                 || issuer.value() != 0
                         && gateway.has(Behaviour.CREDENTIAL_ORIGINS)
-                        && (gateway.machine().roles().isBlockedOrErased(issuer)
+                        && (gateway.machine().userAccess().isBlockedOrErased(issuer)
                                 || gateway.machine().accounts().isRemoved(issuer));
         return isLimited ? rights.withoutAdministration() : rights;
     }
@@ -253,7 +263,7 @@ public final class CallGuard {
                 : gateway.machine().rightsOf(actor.user()).orElse(actor.rights());
     }
 
-    private static <T> Result<T> unauthenticated(Failure.Credentials why) {
-        return Result.failed(new Failure.Unauthenticated(why));
+    private static <T> Result<T> unauthenticated(Failure.CredentialsError reason) {
+        return Result.failed(new Failure.Unauthenticated(reason));
     }
 }

@@ -17,15 +17,15 @@ public record CallOrigin(CallerAddress address, Optional<SocketAddress> connecti
     /** The key of {@link #forwardedFor} in a call's metadata. */
     public static final String FORWARDED_FOR = "x-forwarded-for";
 
-    private static final Pattern ADDRESSES = Pattern.compile("[0-9A-Za-z.:,%\\[\\] -]{1,100}");
+    private static final Pattern ADDRESS_LIST_PATTERN = Pattern.compile("[0-9A-Za-z.:,%\\[\\] -]{1,100}");
 
     /** Formats the origin for a log line. */
     @Override
     public String toString() {
-        String end = connection.map(SocketAddress::toString).orElse("unknown");
-        String caller = end.startsWith("/") ? end.substring(1) : end;
+        String remote = connection.map(SocketAddress::toString).orElse("unknown");
+        String caller = remote.startsWith("/") ? remote.substring(1) : remote;
         return forwardedFor
-                .filter(text -> ADDRESSES.matcher(text).matches())
+                .filter(text -> ADDRESS_LIST_PATTERN.matcher(text).matches())
                 .map(forwarded -> "from=\"" + forwarded + "\" via=" + caller)
                 .orElse("from=\"" + caller + "\"");
     }

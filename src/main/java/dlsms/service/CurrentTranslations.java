@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.core.seat.OwnTexts;
+import dlsms.core.model.CustomTexts;
 import dlsms.integration.language.Translations;
 import java.util.List;
 import java.util.Optional;
@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 /** Caches the translations for the latest version of the library's own texts. Thread-safe. */
 final class CurrentTranslations {
 
-    private record Cached(List<OwnTexts> source, String defaultLanguage, Translations translations) {}
+    private record Cached(List<CustomTexts> source, String defaultLanguage, Translations translations) {}
 
     private volatile Optional<Cached> cached = Optional.empty();
 
-    Translations of(List<OwnTexts> own, String defaultLanguage) {
+    Translations of(List<CustomTexts> own, String defaultLanguage) {
         Optional<Cached> known = cached;
         // The state replaces the list whenever a text changes.
         if (known.isEmpty()
@@ -22,8 +22,8 @@ final class CurrentTranslations {
             known = Optional.of(new Cached(
                     own,
                     defaultLanguage,
-                    Translations.with(
-                            own.stream().collect(Collectors.toMap(OwnTexts::language, OwnTexts::texts)),
+                    Translations.withCustomTexts(
+                            own.stream().collect(Collectors.toMap(CustomTexts::language, CustomTexts::texts)),
                             defaultLanguage)));
             cached = known;
         }

@@ -1,8 +1,8 @@
 package dlsms.service;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.Permission;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.UserId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,19 +10,19 @@ import org.slf4j.LoggerFactory;
 public final class DeskLookups {
 
     /** Stands for an ID or card that no account has. */
-    public static final UserId NOBODY = new UserId(0);
+    public static final UserId UNKNOWN_USER = new UserId(0);
 
     private static final Logger LOG = LoggerFactory.getLogger(DeskLookups.class);
 
     private DeskLookups() {}
 
     /** Logs a lookup by desk staff. Students get no names, and managers may list everybody anyway. */
-    public static UserId logged(Actor caller, UserId named) {
+    public static UserId log(Actor caller, UserId target) {
         if (!caller.rights().isNone()
                 && !caller.rights().has(Permission.MANAGE)
-                && !caller.user().equals(named)) {
-            LOG.info("event=person-looked-up user={} by={}", named, caller.user());
+                && !caller.user().equals(target)) {
+            LOG.info("event=person-looked-up user={} by={}", target, caller.user());
         }
-        return named;
+        return target;
     }
 }

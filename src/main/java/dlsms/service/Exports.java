@@ -1,8 +1,8 @@
 package dlsms.service;
 
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.UserId;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,23 +17,23 @@ public final class Exports {
      *
      * @param user the user whose data is exported, or empty for the list of all accounts
      */
-    public static <T> CompletableFuture<Result<T>> recorded(
+    public static <T> CompletableFuture<Result<T>> audit(
             Gateway gateway, Call call, Optional<UserId> user, Result<T> export) {
-        return recorded(gateway, call, new PrivacyCommand.NoteExport(user), export);
+        return audit(gateway, call, new PrivacyCommand.NoteExport(user), export);
     }
 
     /** @param table what the exported table contains, such as "reservations" */
-    public static <T> CompletableFuture<Result<T>> recorded(
-            Gateway gateway, Call call, String table, Result<T> export) {
-        return recorded(gateway, call, new PrivacyCommand.NoteExport(Optional.empty(), table), export);
+    public static <T> CompletableFuture<Result<T>> audit(Gateway gateway, Call call, String table, Result<T> export) {
+        return audit(gateway, call, new PrivacyCommand.NoteExport(Optional.empty(), table), export);
     }
 
-    private static <T> CompletableFuture<Result<T>> recorded(
+    private static <T> CompletableFuture<Result<T>> audit(
             Gateway gateway, Call call, PrivacyCommand.NoteExport note, Result<T> export) {
         if (note.user().equals(Optional.of(call.actor().user())) || !gateway.has(Behaviour.AUDITED_EXPORTS)) {
             return CompletableFuture.completedFuture(export);
         }
         // The request id lets the gateway retry the write while a new leader is elected.
-        return export.then(data -> gateway.propose(call.as(UUID.randomUUID().toString()), note, answer -> data));
+        return export.then(
+                data -> gateway.propose(call.withRequestId(UUID.randomUUID().toString()), note, answer -> data));
     }
 }

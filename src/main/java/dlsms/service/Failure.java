@@ -1,7 +1,7 @@
 package dlsms.service;
 
-import dlsms.core.seat.Outcome;
-import dlsms.integration.auth.AccountFault;
+import dlsms.core.model.Outcome;
+import dlsms.integration.auth.AccountProblem;
 import dlsms.net.gate.Limit;
 import java.util.OptionalLong;
 
@@ -16,15 +16,15 @@ public sealed interface Failure {
      *
      * @param limit the maximum length, for a string field
      */
-    record Invalid(Flaw flaw, String field, String text, OptionalLong limit) implements Failure {
+    record Invalid(InvalidReason flaw, String field, String text, OptionalLong limit) implements Failure {
 
-        public static Invalid of(Flaw flaw, String field, String text) {
-            return new Invalid(flaw, field, text, OptionalLong.empty());
+        public static Invalid of(InvalidReason reason, String field, String text) {
+            return new Invalid(reason, field, text, OptionalLong.empty());
         }
     }
 
     /** The kind of error in an invalid field. */
-    enum Flaw {
+    enum InvalidReason {
         /** A string that is missing, too long or too short, or that contains control characters. */
         BAD_TEXT,
         BAD_TIME,
@@ -32,10 +32,10 @@ public sealed interface Failure {
     }
 
     /** The caller could not be authenticated. */
-    record Unauthenticated(Credentials why) implements Failure {}
+    record Unauthenticated(CredentialsError why) implements Failure {}
 
     /** The reason why the caller's credentials aren't accepted. */
-    enum Credentials {
+    enum CredentialsError {
         WRONG,
         TOKEN_REQUIRED,
         TOKEN_EXPIRED,
@@ -45,7 +45,7 @@ public sealed interface Failure {
     }
 
     /** The university recognizes the person but doesn't allow them to sign in. */
-    record UniversityAccount(AccountFault fault) implements Failure {}
+    record UniversityAccount(AccountProblem fault) implements Failure {}
 
     /**
      * The account can't be used with a university sign-in, because it has its own password or is not a personal
@@ -74,22 +74,22 @@ public sealed interface Failure {
     record Busy(String limit, long retryMillis) implements Failure {
 
         /** The default retry delay, used when the duration of the overload is unknown. */
-        private static final long RETRY_MILLIS_USUAL = 200;
+        private static final long DEFAULT_RETRY_MILLIS = 200;
 
         /** The retry delay for uploads, which are slow and costly to repeat. */
-        public static final long RETRY_MILLIS_UPLOAD = 10_000;
+        public static final long UPLOAD_RETRY_MILLIS = 10_000;
 
         public static Busy of(Limit limit) {
-            return new Busy(limit.text(), limit == Limit.UPLOAD_BYTES ? RETRY_MILLIS_UPLOAD : RETRY_MILLIS_USUAL);
+            return new Busy(limit.text(), limit == Limit.UPLOAD_BYTES ? UPLOAD_RETRY_MILLIS : DEFAULT_RETRY_MILLIS);
         }
 
         public Busy(String limit) {
-            this(limit, RETRY_MILLIS_USUAL);
+            this(limit, DEFAULT_RETRY_MILLIS);
         }
     }
 
     /** Too many passwords are waiting to be checked. */
-    Failure PASSWORDS_WAIT = new Busy("passwordsWaitingMax");
+    Failure PASSWORD_QUEUE_FULL = new Busy("passwordsWaitingMax");
 
     /** This node has no token secret yet, so it can't issue or verify tokens. */
     Failure NO_TOKEN_SECRET = new Unavailable(

@@ -2,20 +2,20 @@ package dlsms.service;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.IoThread;
@@ -44,16 +44,16 @@ import java.util.function.Supplier;
 public final class Gateway implements AutoCloseable {
 
     /** The delay before a failed proposal is retried. */
-    private static final long RETRY_MILLIS = 20;
+    private static final long RETRY_DELAY_MILLIS = 20;
 
     private final Node node;
-    private final SeatMachine machine;
+    private final LibraryMachine machine;
     private final IoThread io;
     private final Readiness readiness;
     private final CurrentTranslations translations = new CurrentTranslations();
-    private final ExecutorService aside = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService blockingExecutor = Executors.newVirtualThreadPerTaskExecutor();
 
-    public Gateway(Node node, SeatMachine machine) {
+    public Gateway(Node node, LibraryMachine machine) {
         this.node = node;
         this.machine = machine;
         this.io = node.io();
@@ -64,31 +64,32 @@ public final class Gateway implements AutoCloseable {
      * Proposes a command.
      *
      * @param expected the type of the outcome if the command is accepted
-     * @param wanted maps the outcome to the result
+     * @param mapper maps the outcome to the result
      */
     public <O extends Outcome, R> CompletableFuture<Result<R>> propose(
-            Call call, SeatCommand command, Class<O> expected, Function<O, R> wanted) {
-        return propose(call, command, answer -> wanted.apply(expected.cast(answer.outcome())));
+            Call call, LibraryCommand command, Class<O> expected, Function<O, R> mapper) {
+        return propose(call, command, answer -> mapper.apply(expected.cast(answer.outcome())));
     }
 
     /**
      * Proposes a command.
      *
-     * @param wanted maps the answer to the result; not called if the command is refused
+     * @param mapper maps the answer to the result; not called if the command is refused
      */
-    public <R> CompletableFuture<Result<R>> propose(Call call, SeatCommand command, Function<SeatAnswer, R> wanted) {
+    public <R> CompletableFuture<Result<R>> propose(
+            Call call, LibraryCommand command, Function<CommandAnswer, R> mapper) {
         String reason = call.actor().reason();
         return Inputs.check(
                         Inputs.text(TextRule.REQUEST_ID, call.requestId()),
                         Inputs.text(TextRule.REASON, reason),
-                        reason.isEmpty() ? Optional.empty() : tooNew(Behaviour.CHANGE_REASONS),
-                        tooNew(command.since()))
+                        reason.isEmpty() ? Optional.empty() : checkLevel(Behaviour.CHANGE_REASONS),
+                        checkLevel(command.requiredLevel()))
                 .then(valid -> {
                     String inputHash = has(Behaviour.RETRIES_BY_INPUT) ? call.inputHash() : "";
-                    byte[] bytes = CommandCodec.encode(
-                            new Request(call.requestId(), call.actor(), command.storedAt(machine.level()), inputHash));
+                    byte[] bytes = CommandCodec.encode(new Request(
+                            call.requestId(), call.actor(), command.supportedAt(machine.level()), inputHash));
                     boolean repeatable = !call.requestId().isEmpty();
-                    return attempt(new Attempt<>(bytes, wanted, repeatable, false, call.deadline(node.clock())));
+                    return attempt(new Attempt<>(bytes, mapper, repeatable, false, call.deadline(node.clock())));
                 });
     }
 
@@ -97,12 +98,12 @@ public final class Gateway implements AutoCloseable {
      * a retry, because the first attempt or somebody else has changed the state. So if the write has failed, but an
      * earlier attempt with the same request id and input hash has succeeded, that attempt's outcome is the result.
      *
-     * @param show turns the outcome into the result, as the write does
+     * @param toResult turns the outcome into the result, as the write does
      */
     public <R> CompletableFuture<Result<R>> orFirstOutcome(
             Call call,
             CompletableFuture<Result<R>> write,
-            Function<Result<Outcome>, CompletableFuture<Result<R>>> show) {
+            Function<Result<Outcome>, CompletableFuture<Result<R>>> toResult) {
         if (call.inputHash().isEmpty()) {
             return write;
         }
@@ -112,7 +113,7 @@ public final class Gateway implements AutoCloseable {
                         .thenCompose(read -> read instanceof Result.Ok<Optional<Outcome>>(var first, var basis)
                                         && first.isPresent()
                                         && !(first.get() instanceof Outcome.Rejected)
-                                ? show.apply(new Result.Ok<>(first.get(), new Result.Basis(basis.index(), true)))
+                                ? toResult.apply(new Result.Ok<>(first.get(), new Result.Basis(basis.index(), true)))
                                 : write));
     }
 
@@ -122,12 +123,12 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Returns a failure if the cluster's level doesn't have the behaviour yet. */
-    public Optional<Failure> tooNew(Behaviour needed) {
-        return tooNew(needed.level());
+    public Optional<Failure> checkLevel(Behaviour needed) {
+        return checkLevel(needed.level());
     }
 
     /** Returns a failure if the cluster has not been upgraded to the needed level yet. */
-    public Optional<Failure> tooNew(Level needed) {
+    public Optional<Failure> checkLevel(Level needed) {
         Level now = machine.level();
         return now.supports(needed)
                 ? Optional.empty()
@@ -135,12 +136,13 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Proposes a command that changes one record. */
-    public <R extends StateRecord> CompletableFuture<Result<R>> change(Call call, SeatCommand command, Class<R> type) {
+    public <R extends StateRecord> CompletableFuture<Result<R>> change(
+            Call call, LibraryCommand command, Class<R> type) {
         return propose(call, command, Outcome.Changed.class, changed -> type.cast(changed.record()));
     }
 
     /** Runs a query on the main loop's thread. The query must be fast and must not return mutable state. */
-    public <R> CompletableFuture<Result<R>> read(Call call, Function<SeatState, R> query) {
+    public <R> CompletableFuture<Result<R>> read(Call call, Function<LibraryState, R> query) {
         Deadline deadline = call.deadline(node.clock());
         Call.Freshness freshness = call.freshness();
         if (freshness.stale()) {
@@ -160,31 +162,31 @@ public final class Gateway implements AutoCloseable {
      * @param query gets the state and the branch's stored name
      */
     public <R> CompletableFuture<Result<R>> readBranch(
-            Call call, String typed, BiFunction<SeatState, String, R> query) {
+            Call call, String branchName, BiFunction<LibraryState, String, R> query) {
         return read(
                         call,
-                        state -> Result.of(state.places().namedBranch(typed), Refusal.BRANCH_UNKNOWN)
-                                .flatMap(name -> Inputs.check(Inputs.worksAt(call, name))
+                        state -> Result.of(state.places().findBranch(branchName), Refusal.BRANCH_UNKNOWN)
+                                .flatMap(name -> Inputs.check(Inputs.checkBranchAccess(call, name))
                                         .map(valid -> query.apply(state, name))))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
     /** Runs a query about a seat, if the caller's rights apply to its branch. */
     public <R> CompletableFuture<Result<R>> readSeat(
-            Call call, SeatId seat, BiFunction<SeatState, SeatSchedule, R> query) {
+            Call call, SeatId seat, BiFunction<LibraryState, SeatSchedule, R> query) {
         return read(
                         call,
                         state -> Result.of(state.schedule(seat), Refusal.SEAT_UNKNOWN)
-                                .flatMap(found -> Inputs.check(Inputs.worksAt(
+                                .flatMap(found -> Inputs.check(Inputs.checkBranchAccess(
                                                 call, found.seat().branch()))
                                         .map(valid -> query.apply(state, found))))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
     /** Reads the data needed for the response to a write. The result keeps the write's log index and replay flag. */
-    public <T, R> CompletableFuture<Result<R>> readAfter(
-            Call call, Result<T> written, BiFunction<SeatState, T, R> query) {
-        return written.thenShow(value -> read(call.here(written.index()), state -> query.apply(state, value))
+    public <T, R> CompletableFuture<Result<R>> readAfterWrite(
+            Call call, Result<T> written, BiFunction<LibraryState, T, R> query) {
+        return written.thenRead(value -> read(call.withLocalRead(written.index()), state -> query.apply(state, value))
                 .thenApply(result -> result instanceof Result.Ok<R>(var found, var ignored)
                         ? new Result.Ok<>(found, written.basis())
                         : result));
@@ -194,17 +196,17 @@ public final class Gateway implements AutoCloseable {
      * Returns a future that completes with the same value on the I/O thread. An abandoned request may otherwise
      * complete on the main loop's thread.
      */
-    public <A> CompletableFuture<A> onIo(CompletableFuture<A> answer) {
+    public <A> CompletableFuture<A> onIoThread(CompletableFuture<A> answer) {
         return answer.thenCompose(value -> io.isCurrent() ? answer : answer.thenApplyAsync(Function.identity(), io));
     }
 
     /** Runs slow work, such as a disk read, on its own virtual thread. Dependent stages continue on that thread. */
     public <R> CompletableFuture<R> runAsync(Supplier<R> work) {
-        return CompletableFuture.supplyAsync(work, aside);
+        return CompletableFuture.supplyAsync(work, blockingExecutor);
     }
 
     /** Returns an executor that runs tasks on the I/O thread after a delay. */
-    public Executor later(long millis) {
+    public Executor delayedExecutor(long millis) {
         return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, io);
     }
 
@@ -213,9 +215,9 @@ public final class Gateway implements AutoCloseable {
      * timestamp.
      */
     public Instant now() {
-        Instant wall = node.clock().instant();
-        Instant seen = machine.now();
-        return wall.isBefore(seen) ? seen : wall;
+        Instant clockTime = node.clock().instant();
+        Instant stateTime = machine.now();
+        return clockTime.isBefore(stateTime) ? stateTime : clockTime;
     }
 
     /**
@@ -237,13 +239,13 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Returns a failure if the node is too busy for another write. Call this before doing any work for the write. */
-    public Optional<Failure.Busy> refusesWrite() {
-        return node.refusesProposal().map(busy -> new Failure.Busy(busy.limit(), busy.retryMillis()));
+    public Optional<Failure.Busy> checkWriteOverload() {
+        return node.checkProposalAdmission().map(busy -> new Failure.Busy(busy.limit(), busy.retryMillis()));
     }
 
     /** Returns a failure if the node is too busy for another read. */
-    public Optional<Failure.Busy> refusesRead() {
-        return node.refusesRead().map(busy -> new Failure.Busy(busy.limit(), busy.retryMillis()));
+    public Optional<Failure.Busy> checkReadOverload() {
+        return node.checkReadAdmission().map(busy -> new Failure.Busy(busy.limit(), busy.retryMillis()));
     }
 
     /** Returns how many voters this node can reach. */
@@ -279,87 +281,91 @@ public final class Gateway implements AutoCloseable {
 
     /** Returns all languages with the library's own texts, as this node has them. Needs no majority. */
     public Translations translations() {
-        return translations.of(machine.ownTexts(), machine.defaultLanguage());
+        return translations.of(machine.customTexts(), machine.defaultLanguage());
     }
 
     public Node node() {
         return node;
     }
 
-    public SeatMachine machine() {
+    public LibraryMachine machine() {
         return machine;
     }
 
     public boolean isClosed() {
-        return aside.isShutdown();
+        return blockingExecutor.isShutdown();
     }
 
     /** Stops the background threads. Pending requests get no answer. */
     @Override
     public void close() {
-        aside.shutdownNow();
+        blockingExecutor.shutdownNow();
     }
 
     /**
      * One attempt to propose a command.
      *
-     * @param wanted maps the answer to the result
-     * @param repeatable true if the command has a request id, so that it is applied only once even if proposed again
-     * @param maybeDone true if the outcome of an earlier attempt is unknown
+     * @param mapper maps the answer to the result
+     * @param isIdempotent true if the command has a request id, so that it is applied only once even if proposed again
+     * @param mayBeApplied true if the outcome of an earlier attempt is unknown
      */
     private record Attempt<R>(
-            byte[] command, Function<SeatAnswer, R> wanted, boolean repeatable, boolean maybeDone, Deadline deadline) {
+            byte[] command,
+            Function<CommandAnswer, R> mapper,
+            boolean isIdempotent,
+            boolean mayBeApplied,
+            Deadline deadline) {
 
         Attempt<R> next(boolean unknown) {
-            return new Attempt<>(command, wanted, repeatable, maybeDone || unknown, deadline);
+            return new Attempt<>(command, mapper, isIdempotent, mayBeApplied || unknown, deadline);
         }
     }
 
     private <R> CompletableFuture<Result<R>> attempt(Attempt<R> attempt) {
-        return onIo(node.propose(attempt.command(), attempt.deadline()))
-                .thenCompose(proposed -> settle(attempt, proposed));
+        return onIoThread(node.propose(attempt.command(), attempt.deadline()))
+                .thenCompose(proposed -> handleOutcome(attempt, proposed));
     }
 
-    private <R> CompletableFuture<Result<R>> settle(Attempt<R> attempt, ProposalOutcome proposed) {
+    private <R> CompletableFuture<Result<R>> handleOutcome(Attempt<R> attempt, ProposalOutcome proposed) {
         return switch (proposed) {
-            case AppliedProposal applied -> CompletableFuture.completedFuture(result(applied, attempt.wanted()));
+            case AppliedProposal applied -> CompletableFuture.completedFuture(result(applied, attempt.mapper()));
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
                 CompletableFuture.completedFuture(Result.failed(busy(attempt, limit, retryMillis)));
             case ProposalOutcome.Refused(String why) -> retry(attempt.next(false), true, why);
-            case ProposalOutcome.Unknown(String why) -> retry(attempt.next(true), attempt.repeatable(), why);
+            case ProposalOutcome.Unknown(String why) -> retry(attempt.next(true), attempt.isIdempotent(), why);
         };
     }
 
-    private static <R> Result<R> result(AppliedProposal applied, Function<SeatAnswer, R> wanted) {
-        SeatAnswer answer = SeatAnswer.of(applied.answer());
+    private static <R> Result<R> result(AppliedProposal applied, Function<CommandAnswer, R> mapper) {
+        CommandAnswer answer = CommandAnswer.of(applied.answer());
         // A retried request gets a new log entry but the original request's answer, so the indexes differ.
         var basis = new Result.Basis(applied.index(), answer.index() != applied.index());
         return answer.outcome() instanceof Outcome.Rejected why
                 ? new Result.Failed<>(new Failure.Rejected(why), basis)
-                : new Result.Ok<>(wanted.apply(answer), basis);
+                : new Result.Ok<>(mapper.apply(answer), basis);
     }
 
     // Returns the failure for a proposal refused because of overload. Busy promises that the command was not applied,
     // so it can't be used if an earlier attempt may have succeeded.
     private static Failure busy(Attempt<?> attempt, String limit, long retryMillis) {
-        return attempt.maybeDone()
+        return attempt.mayBeApplied()
                 ? new Failure.Unavailable(
                         Failure.Reason.OUTCOME_UNKNOWN, limit + " was reached when it was tried again")
                 : new Failure.Busy(limit, retryMillis);
     }
 
-    private <R> CompletableFuture<Result<R>> retry(Attempt<R> attempt, boolean safe, String why) {
-        boolean late = attempt.deadline().left(node.clock()).toMillis() <= RETRY_MILLIS;
-        if (!safe || late || node.majority().lost()) {
-            var reason = attempt.maybeDone() ? Failure.Reason.OUTCOME_UNKNOWN : Failure.Reason.NO_LEADER;
+    private <R> CompletableFuture<Result<R>> retry(Attempt<R> attempt, boolean isSafeToRetry, String why) {
+        boolean isOutOfTime = attempt.deadline().remaining(node.clock()).toMillis() <= RETRY_DELAY_MILLIS;
+        if (!isSafeToRetry || isOutOfTime || node.majority().lost()) {
+            var reason = attempt.mayBeApplied() ? Failure.Reason.OUTCOME_UNKNOWN : Failure.Reason.NO_LEADER;
             return CompletableFuture.completedFuture(Result.failed(unavailable(reason, why)));
         }
-        return CompletableFuture.supplyAsync(() -> attempt(attempt), later(RETRY_MILLIS))
+        return CompletableFuture.supplyAsync(() -> attempt(attempt), delayedExecutor(RETRY_DELAY_MILLIS))
                 .thenCompose(Function.identity());
     }
 
-    private <R> CompletableFuture<Result<R>> read(ReadLevel level, Function<SeatState, R> query, Deadline deadline) {
-        return onIo(node.read(level, () -> query.apply(machine.state()), deadline))
+    private <R> CompletableFuture<Result<R>> read(ReadLevel level, Function<LibraryState, R> query, Deadline deadline) {
+        return onIoThread(node.read(level, () -> query.apply(machine.state()), deadline))
                 .thenApply(this::result);
     }
 

@@ -1,12 +1,12 @@
 package dlsms.service;
 
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.TextField;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.Times;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TextField;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.Times;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.language.LanguageTags;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,22 +36,22 @@ public final class Inputs {
 
     /** Validates an optional string. */
     public static Optional<Failure> text(TextRule rule, String value) {
-        return rule.problem(value).map(problem -> bad(rule, problem));
+        return rule.problem(value).map(problem -> invalid(rule, problem));
     }
 
     /** Validates a required string, which must not be empty. */
     public static Optional<Failure> required(TextRule rule, String value) {
-        return rule.problemIfRequired(value).map(problem -> bad(rule, problem));
+        return rule.problemIfRequired(value).map(problem -> invalid(rule, problem));
     }
 
     /** Validates the text fields that a caller wants to store in a record. */
     public static Optional<Failure> texts(Map<? extends TextField, String> texts) {
         return texts.entrySet().stream()
-                .flatMap(each ->
-                        each
+                .flatMap(
+                        each -> each
                                 .getKey()
                                 .problem(each.getValue())
-                                .map(problem -> bad(each.getKey().rule(), problem))
+                                .map(problem -> invalid(each.getKey().rule(), problem))
                                 .stream())
                 .findFirst();
     }
@@ -66,7 +66,7 @@ public final class Inputs {
     }
 
     private static Optional<Failure> language(String field, String subject, String tag) {
-        return unless(LanguageTags.standard(tag).isPresent(), field, subject + " " + LanguageTags.RULE);
+        return require(LanguageTags.normalize(tag).isPresent(), field, subject + " " + LanguageTags.INVALID_MESSAGE);
     }
 
     /** Validates the branch, area and group to which a setting applies. */
@@ -76,17 +76,17 @@ public final class Inputs {
                 .or(() -> text(TextRule.GROUP, scope.group()))
                 .or(() -> scope.branch().isEmpty() && !scope.area().isEmpty()
                         ? Optional.of(Failure.Invalid.of(
-                                Failure.Flaw.BAD_VALUE, "branch", "branch must be given where area is"))
+                                Failure.InvalidReason.BAD_VALUE, "branch", "branch must be given where area is"))
                         : Optional.empty());
     }
 
-    public static Optional<Failure> mayAskFor(Call call, UserId user) {
-        return allowedIf(call.actor().mayAskFor(user));
+    public static Optional<Failure> checkActsFor(Call call, UserId user) {
+        return allowedIf(call.actor().mayQuery(user));
     }
 
     /** Checks that the caller's rights apply to a branch, given by its stored name. */
-    public static Optional<Failure> worksAt(Call call, String branch) {
-        return allowedIf(call.actor().rights().applyTo(branch));
+    public static Optional<Failure> checkBranchAccess(Call call, String branch) {
+        return allowedIf(call.actor().rights().appliesTo(branch));
     }
 
     public static Optional<Failure> allowedIf(boolean isAllowed) {
@@ -97,7 +97,8 @@ public final class Inputs {
     public static Result<Instant> time(String field, String text) {
         return Times.parse(text)
                 .map(Result::ok)
-                .orElseGet(() -> Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_TIME, field, Times.problem(field))));
+                .orElseGet(() -> Result.failed(
+                        Failure.Invalid.of(Failure.InvalidReason.BAD_TIME, field, Times.errorMessage(field))));
     }
 
     /** Parses a required time slot. Only checks the syntax; the rules decide whether the slot is acceptable. */
@@ -120,17 +121,17 @@ public final class Inputs {
 
     /** Checks that an integer is between {@code min} and {@code max}, inclusive. */
     public static Optional<Failure> between(String field, long value, long min, long max) {
-        return unless(value >= min && value <= max, field, field + " is " + min + " to " + max);
+        return require(value >= min && value <= max, field, field + " is " + min + " to " + max);
     }
 
     /** Returns a failure for the field unless the condition holds. */
-    public static Optional<Failure> unless(boolean holds, String field, String problem) {
-        return holds ? Optional.empty() : Optional.of(bad(field, problem));
+    public static Optional<Failure> require(boolean condition, String field, String problem) {
+        return condition ? Optional.empty() : Optional.of(invalid(field, problem));
     }
 
     /** Parses a date with a year of four digits, which is all that a timestamp in a response can have. */
     public static Result<LocalDate> date(String field, String text) {
-        Result<LocalDate> refused = Result.failed(bad(field, "'" + text + "' is no date, such as 2026-12-25"));
+        Result<LocalDate> refused = Result.failed(invalid(field, "'" + text + "' is no date, such as 2026-12-25"));
         try {
             LocalDate date = LocalDate.parse(text.strip());
             return date.getYear() >= 1 && date.getYear() <= 9_999 ? Result.ok(date) : refused;
@@ -139,11 +140,11 @@ public final class Inputs {
         }
     }
 
-    public static Failure bad(String field, String problem) {
-        return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem);
+    public static Failure invalid(String field, String problem) {
+        return Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, problem);
     }
 
-    private static Failure bad(TextRule rule, String problem) {
-        return new Failure.Invalid(Failure.Flaw.BAD_TEXT, rule.field(), problem, OptionalLong.of(rule.max()));
+    private static Failure invalid(TextRule rule, String problem) {
+        return new Failure.Invalid(Failure.InvalidReason.BAD_TEXT, rule.field(), problem, OptionalLong.of(rule.max()));
     }
 }

@@ -1,8 +1,8 @@
 package dlsms.service;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.statemachine.LibraryMachine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,17 +21,18 @@ public final class PastReservations {
     private PastReservations() {}
 
     /**
-     * Passes every reservation that may end after {@code start} to {@code seen}, possibly along with some earlier
+     * Passes every reservation that may end after {@code start} to {@code consumer}, possibly along with some earlier
      * reservations. Ids are in creation order, so the scan stops at reservations made too long before {@code start}.
      *
      * @param newest the id at which the scan starts
      * @param max the maximum number of reservations to scan
      */
-    public static void since(SeatMachine machine, Instant start, int newest, int max, Consumer<Reservation> seen) {
+    public static void forEachSince(
+            LibraryMachine machine, Instant start, int newest, int max, Consumer<Reservation> consumer) {
         Duration ahead = machine.policy().aheadMax().plusDays(1);
-        show(machine, newest, max, past -> {
-            past.forEach(seen);
-            return past.stream().anyMatch(each -> each.endsSearchSince(start.minus(ahead)));
+        scan(machine, newest, max, past -> {
+            past.forEach(consumer);
+            return past.stream().anyMatch(each -> each.wasNumberedBefore(start.minus(ahead)));
         });
     }
 
@@ -40,13 +41,13 @@ public final class PastReservations {
      *
      * @param newest the id at which the scan starts
      * @param max the maximum number of reservations to scan
-     * @param isEnough receives each batch and returns true to stop the scan
+     * @param shouldStop receives each batch and returns true to stop the scan
      */
-    public static void show(SeatMachine machine, int newest, int max, Predicate<List<Reservation>> isEnough) {
+    public static void scan(LibraryMachine machine, int newest, int max, Predicate<List<Reservation>> shouldStop) {
         int last = newest;
         for (int searched = 0; last > 0 && searched < max; searched += BATCH_SIZE) {
             List<Reservation> past = machine.pastUpTo(new ReservationId(last), BATCH_SIZE);
-            last = isEnough.test(past) || past.size() < BATCH_SIZE
+            last = shouldStop.test(past) || past.size() < BATCH_SIZE
                     ? 0
                     : past.getLast().number() - 1;
         }

@@ -1,9 +1,9 @@
 package dlsms.service;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.value.Times;
-import dlsms.integration.auth.AccountFault;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.value.Times;
+import dlsms.integration.auth.AccountProblem;
 import java.time.Instant;
 import java.util.Map;
 import java.util.SortedMap;
@@ -28,7 +28,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
             of(Kind.UNAVAILABLE, "STREAM_TOO_OLD", "The stream has lasted long enough: begin another");
 
     /** A call has exceeded its time limit. */
-    public static final Problem TOO_LATE = of(Kind.UNAVAILABLE, "OUTCOME_UNKNOWN", "It took too long");
+    public static final Problem DEADLINE_EXCEEDED = of(Kind.UNAVAILABLE, "OUTCOME_UNKNOWN", "It took too long");
 
     /** The category of an error, which determines its gRPC and HTTP status codes. */
     public enum Kind {
@@ -54,29 +54,30 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
             case Failure.Rejected(Outcome.Rejected why) ->
                 new Problem(kind(why.refusal().kind()), why.refusal().name(), why.text(), why.details(), 0);
             case Failure.Invalid invalid -> invalid(invalid);
-            case Failure.Unauthenticated(Failure.Credentials why) -> unauthenticated(why);
-            case Failure.UniversityAccount(AccountFault fault) ->
-                of(Kind.UNAUTHENTICATED, "CREDENTIALS_WRONG", text(fault)).with(Map.of("account", fault.name()));
+            case Failure.Unauthenticated(Failure.CredentialsError why) -> unauthenticated(why);
+            case Failure.UniversityAccount(AccountProblem fault) ->
+                of(Kind.UNAUTHENTICATED, "CREDENTIALS_WRONG", text(fault)).withDetails(Map.of("account", fault.name()));
             case Failure.LibraryAccount own ->
                 of(
                         Kind.PERMISSION,
                         "LIBRARY_ACCOUNT",
                         "The university's sign-in doesn't open this account: use its own password");
-            case Failure.SwitchedOff(Failure.Feature way) -> of(Kind.PERMISSION, way.name() + "_OFF", text(way));
+            case Failure.SwitchedOff(Failure.Feature feature) ->
+                of(Kind.PERMISSION, feature.name() + "_OFF", text(feature));
             case Failure.Busy(String limit, long retryMillis) ->
                 new Problem(
                         Kind.EXHAUSTED, "BUSY", "Busy: " + limit + " is reached", Map.of("limit", limit), retryMillis);
             case Failure.Unavailable(Failure.Reason reason, String why) ->
                 of(Kind.UNAVAILABLE, reason.name(), text(reason) + ": " + why);
-            case Failure.NoMajority(Voters voters, boolean maybeDone) -> noMajority(voters, maybeDone);
+            case Failure.NoMajority(Voters voters, boolean mayBeApplied) -> noMajority(voters, mayBeApplied);
             case Failure.ImportUnknown unknown ->
                 of(Kind.NOT_FOUND, "NOT_FOUND", "This node knows no such import of yours");
             case Failure.NotNow(String why) -> of(Kind.NOT_NOW, "NOT_NOW", why);
             case Failure.UpgradeUnderWay(int level, int needed) ->
                 of(Kind.PRECONDITION, "UPGRADE_UNDER_WAY", "Not possible before all nodes are upgraded")
-                        .with(Map.of("level", Integer.toString(level), "needed", Integer.toString(needed)));
+                        .withDetails(Map.of("level", Integer.toString(level), "needed", Integer.toString(needed)));
             case Failure.NotLeader(String leader) ->
-                of(Kind.NOT_NOW, "NOT_LEADER", "This node does not lead").with(Map.of("leader", leader));
+                of(Kind.NOT_NOW, "NOT_LEADER", "This node does not lead").withDetails(Map.of("leader", leader));
         };
     }
 
@@ -97,17 +98,17 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
      *
      * @param why protobuf's error message, which contains no data from the request
      */
-    public static Problem unreadable(String method, String why) {
+    public static Problem malformedRequest(String method, String why) {
         return of(Kind.INVALID, "BAD_MESSAGE", "The request of " + method + " can't be read: " + why)
-                .with(Map.of("method", method));
+                .withDetails(Map.of("method", method));
     }
 
     private static Problem of(Kind kind, String reason, String text) {
         return new Problem(kind, reason, text, Map.of(), 0);
     }
 
-    private Problem with(Map<String, String> named) {
-        return new Problem(kind, reason, text, named, retryMillis);
+    private Problem withDetails(Map<String, String> newDetails) {
+        return new Problem(kind, reason, text, newDetails, retryMillis);
     }
 
     private static Kind kind(Refusal.Kind kind) {
@@ -125,10 +126,10 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         var details = new TreeMap<String, String>();
         details.put("field", invalid.field());
         invalid.limit().ifPresent(limit -> details.put("limit", Long.toString(limit)));
-        return of(Kind.INVALID, invalid.flaw().name(), invalid.text()).with(details);
+        return of(Kind.INVALID, invalid.flaw().name(), invalid.text()).withDetails(details);
     }
 
-    private static Problem unauthenticated(Failure.Credentials why) {
+    private static Problem unauthenticated(Failure.CredentialsError why) {
         return switch (why) {
             case WRONG -> of(Kind.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
             case TOKEN_REQUIRED -> of(Kind.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required");
@@ -139,21 +140,21 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         };
     }
 
-    private static Problem noMajority(Voters voters, boolean maybeDone) {
-        Problem problem = maybeDone
+    private static Problem noMajority(Voters voters, boolean mayBeApplied) {
+        Problem problem = mayBeApplied
                 ? of(
                         Kind.UNAVAILABLE,
                         "OUTCOME_UNKNOWN",
                         text(Failure.Reason.OUTCOME_UNKNOWN) + ": " + voters.sentence())
                 : of(Kind.UNAVAILABLE, "NO_MAJORITY", "Not done: " + voters.sentence());
-        return problem.with(Map.of(
+        return problem.withDetails(Map.of(
                 "answering", Integer.toString(voters.answering()),
                 "needed", Integer.toString(voters.needed()),
                 "voters", Integer.toString(voters.all())));
     }
 
-    private static String text(Failure.Feature way) {
-        return switch (way) {
+    private static String text(Failure.Feature feature) {
+        return switch (feature) {
             case PASSWORDS -> "Sign in with the university's account";
             case REGISTRATION -> "Accounts are made by the library only";
             case MAIL -> "The library sends no mails";
@@ -161,7 +162,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         };
     }
 
-    private static String text(AccountFault fault) {
+    private static String text(AccountProblem fault) {
         return switch (fault) {
             case LOCKED -> "Invalid credentials: the university account is locked";
             case CLOSED -> "Invalid credentials: the university account is closed or expired";

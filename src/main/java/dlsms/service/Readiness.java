@@ -1,7 +1,7 @@
 package dlsms.service;
 
 import dlsms.engine.node.NodeHealth;
-import dlsms.engine.node.NodeHealth.Part;
+import dlsms.engine.node.NodeHealth.MemberStatus;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,49 +16,49 @@ import java.util.function.Supplier;
 public final class Readiness {
 
     /** The maximum number of entries by which a ready follower may lag. One or two Append messages close such a gap. */
-    static final long BEHIND_ENTRIES_MAX = 1_000;
+    static final long LAG_ENTRIES_MAX = 1_000;
 
     /** The reasons why a node isn't ready. If several apply, the first one is reported. */
-    public enum Lack {
+    public enum NotReadyReason {
         STOPPING("it is stopping"),
         LOOP("its loop hangs, most likely in a write to the disk"),
         DISK("its disk is sick: a write failed or took too long"),
         MEMBERSHIP("it is no member of the cluster: it was removed, or is still to be added"),
         LEADER("it hears no leader"),
-        LOG("it is more than " + BEHIND_ENTRIES_MAX + " entries behind"),
+        LOG("it is more than " + LAG_ENTRIES_MAX + " entries behind"),
         VOTE("it lost its disk and votes again when it has caught up"),
         CALLS("its public port is full: everybody is refused"),
         ACCOUNTS("the accounts that it was asked to make are not there yet"),
         LEVEL("the level of the new cluster is still to be raised");
 
-        private final String why;
+        private final String message;
 
-        Lack(String why) {
-            this.why = why;
+        NotReadyReason(String message) {
+            this.message = message;
         }
 
         /** Returns the reason as a machine-readable code. */
-        public String word() {
+        public String code() {
             return name().toLowerCase(Locale.ROOT);
         }
 
         /** Returns the reason as a human-readable message. */
-        public String why() {
-            return why;
+        public String message() {
+            return message;
         }
     }
 
     private final Supplier<NodeHealth> health;
     private volatile boolean stopping;
-    private final Map<Lack, BooleanSupplier> others = new ConcurrentSkipListMap<>();
+    private final Map<NotReadyReason, BooleanSupplier> conditions = new ConcurrentSkipListMap<>();
 
     Readiness(Supplier<NodeHealth> health) {
         this.health = health;
     }
 
     /** Registers a condition under which this node is not ready. The supplier must be fast and thread-safe. */
-    public void watch(Lack lack, BooleanSupplier lacks) {
-        others.put(lack, lacks);
+    public void addCondition(NotReadyReason reason, BooleanSupplier applies) {
+        conditions.put(reason, applies);
     }
 
     /** Marks this node as permanently not ready, because it is shutting down. */
@@ -70,19 +70,19 @@ public final class Readiness {
      * Returns whether the initial accounts are still being created, in which case an account may be missing only
      * temporarily.
      */
-    public boolean makesAccounts() {
-        return Optional.ofNullable(others.get(Lack.ACCOUNTS))
+    public boolean isCreatingAccounts() {
+        return Optional.ofNullable(conditions.get(NotReadyReason.ACCOUNTS))
                 .filter(BooleanSupplier::getAsBoolean)
                 .isPresent();
     }
 
     /** Returns the reason why this node is not ready, or empty if it is ready. */
-    public Optional<Lack> lacks() {
+    public Optional<NotReadyReason> notReadyReason() {
         if (stopping) {
-            return Optional.of(Lack.STOPPING);
+            return Optional.of(NotReadyReason.STOPPING);
         }
-        return ofNode(health.get())
-                .or(() -> others.entrySet().stream()
+        return checkNode(health.get())
+                .or(() -> conditions.entrySet().stream()
                         .filter(each -> each.getValue().getAsBoolean())
                         .map(Map.Entry::getKey)
                         .findFirst());
@@ -90,18 +90,18 @@ public final class Readiness {
 
     // Checks the node's own health. A full disk doesn't make a node unready, because reads still work, and if all disks
     // were full no node would be left to serve them.
-    private static Optional<Lack> ofNode(NodeHealth health) {
-        if (health.hangs()) {
-            return Optional.of(Lack.LOOP);
-        } else if (health.sick()) {
-            return Optional.of(Lack.DISK);
-        } else if (health.part() == Part.OUTSIDE) {
-            return Optional.of(Lack.MEMBERSHIP);
-        } else if (!health.hearsLeader()) {
-            return Optional.of(Lack.LEADER);
-        } else if (health.behind() > BEHIND_ENTRIES_MAX) {
-            return Optional.of(Lack.LOG);
+    private static Optional<NotReadyReason> checkNode(NodeHealth health) {
+        if (health.isHung()) {
+            return Optional.of(NotReadyReason.LOOP);
+        } else if (health.isDiskSick()) {
+            return Optional.of(NotReadyReason.DISK);
+        } else if (health.memberStatus() == MemberStatus.OUTSIDE) {
+            return Optional.of(NotReadyReason.MEMBERSHIP);
+        } else if (!health.hasLeaderContact()) {
+            return Optional.of(NotReadyReason.LEADER);
+        } else if (health.lagEntries() > LAG_ENTRIES_MAX) {
+            return Optional.of(NotReadyReason.LOG);
         }
-        return health.part() == Part.RETURNS ? Optional.of(Lack.VOTE) : Optional.empty();
+        return health.memberStatus() == MemberStatus.RETURNS ? Optional.of(NotReadyReason.VOTE) : Optional.empty();
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.core.seat.Refusal;
+import dlsms.core.model.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,18 +61,18 @@ public sealed interface Result<T> {
         return found.map(Result::ok).orElseGet(() -> failed(new Failure.Rejected(otherwise.rejected())));
     }
 
-    default <U> Result<U> map(Function<? super T, ? extends U> change) {
+    default <U> Result<U> map(Function<? super T, ? extends U> mapper) {
         return switch (this) {
-            case Ok<T>(T value, Basis basis) -> new Ok<>(change.apply(value), basis);
+            case Ok<T>(T value, Basis basis) -> new Ok<>(mapper.apply(value), basis);
             case Failed<T>(Failure failure, Basis basis) -> new Failed<>(failure, basis);
         };
     }
 
-    /** Applies {@code change} to a successful value, keeping this result's basis. */
-    default <U> Result<U> flatMap(Function<? super T, Result<U>> change) {
+    /** Applies {@code mapper} to a successful value, keeping this result's basis. */
+    default <U> Result<U> flatMap(Function<? super T, Result<U>> mapper) {
         return switch (this) {
             case Ok<T>(T value, Basis basis) ->
-                switch (change.apply(value)) {
+                switch (mapper.apply(value)) {
                     case Ok<U>(U changed, Basis ignored) -> new Ok<>(changed, basis);
                     case Failed<U>(Failure failure, Basis ignored) -> new Failed<>(failure, basis);
                 };
@@ -80,12 +80,12 @@ public sealed interface Result<T> {
         };
     }
 
-    /** Applies {@code change} to each value. Returns all results, or the first failure. */
-    static <T, U> Result<List<U>> each(List<T> values, Function<? super T, Result<U>> change) {
+    /** Applies {@code mapper} to each value. Returns all results, or the first failure. */
+    static <T, U> Result<List<U>> mapAll(List<T> values, Function<? super T, Result<U>> mapper) {
         var changed = new ArrayList<U>(values.size());
         for (T value : values) {
-            switch (change.apply(value)) {
-                case Ok<U>(U fine, Basis ignored) -> changed.add(fine);
+            switch (mapper.apply(value)) {
+                case Ok<U>(U result, Basis ignored) -> changed.add(result);
                 case Failed<U>(Failure failure, Basis basis) -> {
                     return new Failed<>(failure, basis);
                 }
@@ -107,13 +107,13 @@ public sealed interface Result<T> {
      * Like {@link #then}, for the result of a write when {@code next} reads the data for the response. If that read is
      * unavailable, the failure is OUTCOME_UNKNOWN, so that the caller doesn't conclude that the write failed.
      */
-    default <U> CompletableFuture<Result<U>> thenShow(Function<? super T, CompletableFuture<Result<U>>> next) {
+    default <U> CompletableFuture<Result<U>> thenRead(Function<? super T, CompletableFuture<Result<U>>> next) {
         return this instanceof Ok<T>(T value, Basis ignored)
-                ? next.apply(value).thenApply(read -> ofWrite(read, basis().replayed()))
+                ? next.apply(value).thenApply(read -> asWriteResult(read, basis().replayed()))
                 : then(next);
     }
 
-    private static <U> Result<U> ofWrite(Result<U> read, boolean replayed) {
+    private static <U> Result<U> asWriteResult(Result<U> read, boolean replayed) {
         var basis = new Basis(read.index(), replayed);
         return switch (read) {
             case Ok<U>(U value, Basis ignored) -> new Ok<>(value, basis);

@@ -1,14 +1,14 @@
 package dlsms.service;
 
-import dlsms.core.seat.RevokedSessions;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.Rights;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.UserRoles;
+import dlsms.core.model.RevokedSessions;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.UserAccessCache;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
@@ -31,7 +31,7 @@ public final class Sessions {
     private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
 
     /** The interval at which a session that ends when idle is renewed. */
-    private static final Duration IDLE_RENEWAL = Duration.ofSeconds(30);
+    private static final Duration IDLE_RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final Gateway gateway;
     private final Tokens tokens;
@@ -40,12 +40,12 @@ public final class Sessions {
     private final LongAdder renewals = new LongAdder();
 
     /** The sessions whose sign-out at this node is not in the log yet. */
-    private final Set<Ending> ending = ConcurrentHashMap.newKeySet();
+    private final Set<PendingSignOut> pendingSignOuts = ConcurrentHashMap.newKeySet();
 
-    private record Ending(UserId user, Instant signIn) {}
+    private record PendingSignOut(UserId user, Instant signIn) {}
 
     /** A token that replaces an earlier one of the same session. */
-    public record Renewed(String token, boolean staysSignedIn) {}
+    public record RenewedToken(String token, boolean staysSignedIn) {}
 
     Sessions(Gateway gateway, Tokens tokens, boolean isStrict) {
         this.isStrict = isStrict;
@@ -58,8 +58,10 @@ public final class Sessions {
      * Returns the number of days for which people can stay signed in. It is 0 below level 3, because nodes of earlier
      * releases would accept the long tokens without checking the limit or the account's permissions.
      */
-    public int stayDays() {
-        return gateway.has(Behaviour.STAY_SIGNED_IN) ? (int) tokens.stayMax().toDays() : 0;
+    public int staySignedInDays() {
+        return gateway.has(Behaviour.STAY_SIGNED_IN)
+                ? (int) tokens.persistentSessionMax().toDays()
+                : 0;
     }
 
     /** Returns whether all nodes have the route that completes a sign-out behind a proxy. */
@@ -68,27 +70,29 @@ public final class Sessions {
     }
 
     /** Returns the time by which the cluster identifies a session. */
-    public Instant signInOf(TokenStatus.Valid valid) {
-        return gateway.has(Behaviour.SESSION_REVOCATION) ? valid.origin().signIn() : valid.made();
+    public Instant signInTimeOf(TokenStatus.Valid valid) {
+        return gateway.has(Behaviour.SESSION_REVOCATION) ? valid.origin().signInTime() : valid.signedInAt();
     }
 
     /**
      * Revokes the session that began at {@code signIn}. Below level 3, signs the user out everywhere instead.
      *
-     * @param left the longest time for which a token of the session can still be valid
+     * @param remainingLifetime the longest time for which a token of the session can still be valid
      */
-    public CompletableFuture<Result<User>> end(Call call, UserId user, Instant signIn, Duration left) {
-        return gateway.change(call, revocation(user, signIn, left), User.class);
+    public CompletableFuture<Result<User>> revoke(Call call, UserId user, Instant signIn, Duration remainingLifetime) {
+        return gateway.change(call, revocation(user, signIn, remainingLifetime), User.class);
     }
 
-    private SeatCommand revocation(UserId user, Instant signIn, Duration left) {
+    private LibraryCommand revocation(UserId user, Instant signIn, Duration remainingLifetime) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)) {
             return new PrivacyCommand.EndSession(
-                    user, signIn, Optional.of(tokens.now().plus(left).plus(CLOCK_MARGIN)));
+                    user,
+                    signIn,
+                    Optional.of(tokens.now().plus(remainingLifetime).plus(CLOCK_MARGIN)));
         }
         return gateway.has(Behaviour.INDIVIDUAL_REVOCATION)
                 ? new PrivacyCommand.EndSession(user, signIn)
-                : new SeatCommand.SignOut(user);
+                : new LibraryCommand.SignOut(user);
     }
 
     /**
@@ -97,43 +101,47 @@ public final class Sessions {
      */
     public CompletableFuture<?> signOut(String token) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)
-                && tokens.ofLiveSession(token).orElse(null) instanceof TokenStatus.Valid valid
+                && tokens.findLiveSession(token).orElse(null) instanceof TokenStatus.Valid valid
                 && valid.isSession()
                 && !isRevoked(valid)) {
-            var session = new Ending(valid.actor().user(), valid.origin().signIn());
-            ending.add(session);
-            Duration left = valid.staysSignedIn() ? Tokens.IDLE_MAX : Tokens.LIFETIME;
+            var session =
+                    new PendingSignOut(valid.actor().user(), valid.origin().signInTime());
+            pendingSignOuts.add(session);
+            Duration remainingLifetime = valid.staysSignedIn() ? Tokens.IDLE_TIMEOUT : Tokens.LIFETIME;
             return writes.propose(
                     valid.actor().with(Rights.NONE),
-                    revocation(session.user(), session.signIn(), left),
-                    () -> ending.remove(session));
+                    revocation(session.user(), session.signIn(), remainingLifetime),
+                    () -> pendingSignOuts.remove(session));
         }
         return CompletableFuture.completedFuture(false);
     }
 
     /** Exchanges the token of a new session for one that stays signed in. Returns empty if the user may not stay. */
-    public Optional<String> stay(User user, String token) {
-        boolean may = stayDays() > 0 && !user.isPrivileged() && !OwnIds.isScreen(user.studentId());
-        return may && tokens.verify(token) instanceof TokenStatus.Valid valid ? tokens.renew(valid) : Optional.empty();
+    public Optional<String> issuePersistentToken(User user, String token) {
+        boolean isAllowed =
+                staySignedInDays() > 0 && !user.isPrivileged() && !MachineAccountIds.isScreen(user.studentId());
+        return isAllowed && tokens.verify(token) instanceof TokenStatus.Valid valid
+                ? tokens.renew(valid)
+                : Optional.empty();
     }
 
     /**
      * Returns the next token if its renewal is due: after a day for a session that stays signed in, and with the
      * user's activity for one that ends when idle.
      */
-    public Optional<Renewed> renewIfDue(String token, boolean isActivity) {
+    public Optional<RenewedToken> renewIfDue(String token, boolean isActivity) {
         return tokens.verify(token) instanceof TokenStatus.Valid valid && isDue(valid, isActivity)
-                ? renew(valid).map(next -> new Renewed(next, valid.staysSignedIn()))
+                ? renew(valid).map(next -> new RenewedToken(next, valid.staysSignedIn()))
                 : Optional.empty();
     }
 
     private boolean isDue(TokenStatus.Valid valid, boolean isActivity) {
         return valid.origin().endsWhenIdle()
                 ? isActivity
-                        && valid.expires()
-                                .plus(IDLE_RENEWAL)
-                                .isBefore(tokens.now().plus(StrictMode.IDLE_MAX))
-                : valid.renewed().filter(tokens::isLifetimeOver).isPresent();
+                        && valid.expiresAt()
+                                .plus(IDLE_RENEWAL_INTERVAL)
+                                .isBefore(tokens.now().plus(StrictMode.IDLE_TIMEOUT))
+                : valid.renewedAt().filter(tokens::isLifetimeOver).isPresent();
     }
 
     /** Returns the next token, or empty if the session has ended or can't be renewed. */
@@ -151,7 +159,7 @@ public final class Sessions {
 
     public boolean hasEnded(TokenStatus.Valid valid) {
         return isRevoked(valid)
-                || isClosedToUniversity(valid)
+                || isUniversitySignInDisallowed(valid)
                 || needsNewSignIn(valid)
                 || isStrict && predatesRights(valid);
     }
@@ -162,11 +170,11 @@ public final class Sessions {
         return !valid.origin().endsWhenIdle()
                 && (hasRights(user)
                         || valid.origin()
-                                .signIn()
+                                .signInTime()
                                 .isBefore(gateway.machine()
-                                        .roles()
+                                        .userAccess()
                                         .revokedSessions(user)
-                                        .rightsUntil()))
+                                        .rightsLostAt()))
                 && valid.isSession();
     }
 
@@ -186,25 +194,25 @@ public final class Sessions {
 
     private boolean isEndedIndividually(TokenStatus.Valid valid) {
         UserId user = valid.actor().user();
-        UserRoles roles = gateway.machine().roles();
-        Instant signIn = valid.origin().signIn();
+        UserAccessCache roles = gateway.machine().userAccess();
+        Instant signIn = valid.origin().signInTime();
         RevokedSessions revoked = roles.revokedSessions(user);
-        return !ending.isEmpty() && ending.contains(new Ending(user, signIn))
+        return !pendingSignOuts.isEmpty() && pendingSignOuts.contains(new PendingSignOut(user, signIn))
                 || revoked.contains(signIn, valid.byUniversity(), valid.staysSignedIn())
                 // Before level 4 a session was named by the second of its sign-in.
-                || revoked.contains(valid.made())
-                || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.made());
+                || revoked.contains(valid.signedInAt())
+                || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.signedInAt());
     }
 
     /** A token of release 0.4 or earlier has only the second of its sign-in, and survives a sign-out in that second. */
     private boolean isSignedOut(TokenStatus.Valid valid) {
         return gateway.machine()
-                .roles()
+                .userAccess()
                 .signedOut(valid.actor().user())
                 .filter(last -> valid.origin()
-                        .signedOut()
+                        .lastSignOut()
                         .map(last::isAfter)
-                        .orElseGet(() -> valid.made().isBefore(last.truncatedTo(ChronoUnit.SECONDS))))
+                        .orElseGet(() -> valid.signedInAt().isBefore(last.truncatedTo(ChronoUnit.SECONDS))))
                 .isPresent();
     }
 
@@ -212,9 +220,9 @@ public final class Sessions {
      * Returns whether the token came from a university sign-in and the account has since been given staff rights or a
      * password, which invalidates the token.
      */
-    private boolean isClosedToUniversity(TokenStatus.Valid valid) {
+    private boolean isUniversitySignInDisallowed(TokenStatus.Valid valid) {
         return valid.byUniversity()
-                && gateway.machine().roles().hasPassword(valid.actor().user());
+                && gateway.machine().userAccess().hasPassword(valid.actor().user());
     }
 
     /**
@@ -222,7 +230,7 @@ public final class Sessions {
      * to those that staff have ended, because any use would keep the account of somebody who has left.
      */
     private boolean needsNewSignIn(TokenStatus.Valid valid) {
-        if (!valid.staysSignedIn() || !tokens.isLifetimeOver(valid.made())) {
+        if (!valid.staysSignedIn() || !tokens.isLifetimeOver(valid.signedInAt())) {
             return false;
         }
         UserId user = valid.actor().user();

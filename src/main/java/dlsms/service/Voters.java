@@ -22,6 +22,6 @@ public record Voters(int answering, int needed, int all, List<String> away, bool
                 majority.voters(),
                 majority.away(),
                 majority.lost(),
-                majority.sentence());
+                majority.describe());
     }
 }

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaMethodReference;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,8 +123,8 @@ class ArchitectureTest {
             "java.util.stream.Collectors.toMap",
             "java.util.stream.Collectors.groupingBy");
 
-    private static final Set<String> PURE_PACKAGES =
-            Set.of("raft", "rules", "seat", "seat.command", "seat.state", "seat.value", "hours", "lot", "time", "hash");
+    private static final Set<String> PURE_PACKAGES = Set.of(
+            "raft", "rules", "model", "model.command", "model.state", "model.value", "hours", "lot", "time", "hash");
 
     private final PackageTable table = PackageTable.read();
     // The classes under test, imported once because that takes longer than all the tests. Of the generated code only
@@ -139,6 +140,16 @@ class ArchitectureTest {
         classes.stream().filter(this::ours).forEach(each -> found.add(home(each)));
 
         assertThat(found).isEqualTo(table.rows().keySet());
+    }
+
+    @Test
+    void everyPackageIsDescribed() {
+        assertThat(classes.stream()
+                        .filter(each -> ours(each) && !home(each).equals("wire"))
+                        .map(each -> each.getPackageName().replace('.', '/'))
+                        .distinct()
+                        .map(folder -> Path.of("src/main/java", folder, "package-info.java")))
+                .allSatisfy(file -> assertThat(file).content().startsWith("/**").contains("{@link "));
     }
 
     @Test
@@ -159,7 +170,7 @@ class ArchitectureTest {
     @Test
     void virtualThreadsAreOnlyForTheWorkOfEachCall() {
         assertThat(callersOf("ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor"))
-                .containsOnly("Gateway", "Replies", "RequestBodies", "SlowAnswer", "UnaryAnswer");
+                .containsOnly("Gateway", "Replies", "RequestBodies", "KeepaliveResponder", "UnaryResponder");
     }
 
     private Stream<String> callersOf(String methods) {
@@ -172,7 +183,7 @@ class ArchitectureTest {
     void featurePackagesUseWireTypesOnlyInApiAndConversionClasses() {
         assertThat(violations((from, to) -> from.getPackageName().startsWith(BASE + "feature.")
                         && to.getPackageName().startsWith(BASE + "wire.")
-                        && !from.getName().matches("[^$]*(Api|Messages)(\\$.*)?")))
+                        && !from.getName().matches("[^$]*(Api|Protos)(\\$.*)?")))
                 .isEmpty();
     }
 

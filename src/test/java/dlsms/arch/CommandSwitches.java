@@ -11,7 +11,7 @@ import com.sun.source.tree.PatternCaseLabelTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.SwitchTree;
 import com.sun.source.util.TreeScanner;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class CommandSwitches extends TreeScanner<Void, Void> {
 
     /** The names of all types of commands, with and without their enclosing type. */
-    private static final Set<String> COMMANDS = names(SeatCommand.class).collect(Collectors.toSet());
+    private static final Set<String> COMMANDS = names(LibraryCommand.class).collect(Collectors.toSet());
 
     private final List<String> found = new ArrayList<>();
 
@@ -55,7 +55,7 @@ final class CommandSwitches extends TreeScanner<Void, Void> {
         boolean isOverCommands =
                 selector.toString().contains("getBodyCase()") || types.stream().anyMatch(COMMANDS::contains);
         boolean hasDefault = labels.stream().anyMatch(DefaultCaseLabelTree.class::isInstance)
-                || types.contains(SeatCommand.class.getSimpleName());
+                || types.contains(LibraryCommand.class.getSimpleName());
         if (isOverCommands && hasDefault) {
             found.add(selector.toString());
         }

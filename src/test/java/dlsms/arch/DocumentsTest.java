@@ -26,7 +26,7 @@ class DocumentsTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("<a id=\"([a-z0-9-]+)\"></a>");
 
-    /** A name such as {@code SeatRules} or {@code SeatStore.OUTBOX_BYTES_MAX}. */
+    /** A name such as {@code LibraryRules} or {@code LibraryStore.OUTBOX_BYTES_MAX}. */
     private static final Pattern NAME = Pattern.compile("`([A-Z][a-z]+[A-Z]\\w*|[A-Z][a-z]\\w*\\.\\w+)(\\(.*?\\))?`");
 
     private static final Pattern WORD = Pattern.compile("\\w+");

@@ -2,8 +2,8 @@ package dlsms.arch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;

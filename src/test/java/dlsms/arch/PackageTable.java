@@ -28,7 +28,7 @@ record PackageTable(SortedMap<String, Row> rows) {
                 rows.put(name, new Row(words(cells.get(3)), words(cells.get(4))));
             }
         }
-        // Permission to import a package, such as seat, includes its subpackages.
+        // Permission to import a package, such as model, includes its subpackages.
         rows.forEach((name, row) -> rows.keySet().stream()
                 .filter(sub -> sub.contains(".") && row.imports().contains(parent(sub)))
                 .filter(sub -> !parent(name).equals(parent(sub)))

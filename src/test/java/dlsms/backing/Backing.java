@@ -140,12 +140,12 @@ public final class Backing {
             side.warmUp(settings.warmup());
             stack.awaitProjected();
             long before = events(stack);
-            long position = stack.position();
+            long position = stack.projectedIndex();
             stack.postgres().stop();
             say("while PostgreSQL is stopped: %s", side.window(settings.clients(), settings.window()));
             stack.postgres().launch();
             long answers = System.nanoTime();
-            while (stack.position() == position) {
+            while (stack.projectedIndex() == position) {
                 Side.sleep(Duration.ofMillis(20));
             }
             say("the first came to PostgreSQL %,d ms after it answered again", millisSince(answers));
@@ -188,28 +188,28 @@ public final class Backing {
 
     private void catchUp(Stack stack, Load load) {
         long begun = System.nanoTime();
-        long first = stack.position();
-        long goal = stack.applied();
+        long first = stack.projectedIndex();
+        long goal = stack.appliedIndex();
         say("PostgreSQL answers again, %,d entries behind", goal - first);
         // PostgreSQL has caught up once it reaches the applied index of the previous poll.
-        for (long position = first; position < goal; position = stack.position()) {
-            goal = stack.applied();
+        for (long position = first; position < goal; position = stack.projectedIndex()) {
+            goal = stack.appliedIndex();
             Measured measured = load.measure(CATCH_UP_STEP);
             say("catching up: %s, %,d entries behind", measured, behind(stack));
         }
         long took = System.nanoTime() - begun;
-        long entries = stack.position() - first;
+        long entries = stack.projectedIndex() - first;
         say("caught up under load in %.1f s: %,d entries, %,.0f/s", took / SECOND, entries, entries * SECOND / took);
     }
 
     // Returns the lag in entries. The position is read after the applied index, so it may be ahead.
     private static long behind(Stack stack) {
-        return Math.max(0, stack.applied() - stack.position());
+        return Math.max(0, stack.appliedIndex() - stack.projectedIndex());
     }
 
     private static long events(Stack stack) {
         return stack.postgres()
-                .value("SELECT count(*) FROM audit_log")
+                .queryValue("SELECT count(*) FROM audit_log")
                 .map(Long::parseLong)
                 .orElse(0L);
     }

@@ -39,7 +39,7 @@ class BackingIT {
         var failures = new Failures();
         assertThat(sound.wrong(failures)).isEmpty();
         failures.add(new IllegalStateException("refused"));
-        stack.postgres().change(GAP);
+        stack.postgres().executeAsOwner(GAP);
         assertThat(sound.wrong(failures))
                 .containsExactly(
                         "failed reservations: 1, the last one: java.lang.IllegalStateException: refused",

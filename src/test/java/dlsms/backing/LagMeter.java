@@ -39,7 +39,7 @@ final class LagMeter implements AutoCloseable {
     private void run() {
         try (var statement = connection.prepareStatement("SELECT applied_index FROM projection")) {
             while (!over) {
-                long applied = stack.applied();
+                long applied = stack.appliedIndex();
                 try (var rows = statement.executeQuery()) {
                     rows.next();
                     saw(applied, rows.getLong(1), System.nanoTime());

@@ -105,7 +105,7 @@ final class Load implements AutoCloseable {
             var request = CancelReservationRequest.newBuilder()
                     .setReservationId(oldest)
                     .setRequestId(target.requestId());
-            node.cancelLater(request.build()).whenComplete((answer, error) -> answered(begun, error));
+            node.cancelAsync(request.build()).whenComplete((answer, error) -> answered(begun, error));
             return;
         }
         var request = target.pool()
@@ -113,7 +113,7 @@ final class Load implements AutoCloseable {
                 .reservation()
                 .setRequestId(target.requestId())
                 .build();
-        node.reserveLater(request).whenComplete((reservation, error) -> {
+        node.reserveAsync(request).whenComplete((reservation, error) -> {
             if (error == null) {
                 live.add(reservation.getId());
             }

@@ -47,6 +47,6 @@ final class Soundness {
     }
 
     private String value(String query) {
-        return stack.postgres().value(query).orElseThrow();
+        return stack.postgres().queryValue(query).orElseThrow();
     }
 }

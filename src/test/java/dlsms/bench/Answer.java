@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
  */
 record Answer(Kind kind, String status, String text, long retryMillis) {
     /** The retry delay if the server does not specify one. */
-    private static final long PAUSE_MILLIS = 20;
+    private static final long DEFAULT_RETRY_MILLIS = 20;
     /** The maximum jitter, as a fraction of the retry delay, so that refused clients don't all retry at once. */
-    private static final double LATER_MAX = 0.5;
+    private static final double JITTER_MAX = 0.5;
 
     /** The suffix for the status of a refusal without a retry delay. */
-    static final String UNTOLD = " without RetryInfo";
+    static final String NO_RETRY_INFO_SUFFIX = " without RetryInfo";
 
     static final Answer DONE = new Answer(Kind.DONE, "OK", "");
 
@@ -47,7 +47,7 @@ record Answer(Kind kind, String status, String text, long retryMillis) {
             return answer;
         }
         long retryMillis = retryMillis(status, trailers);
-        var name = retryMillis > 0 ? answer.status : answer.status + UNTOLD;
+        var name = retryMillis > 0 ? answer.status : answer.status + NO_RETRY_INFO_SUFFIX;
         return new Answer(answer.kind, name, answer.text, retryMillis);
     }
 
@@ -81,16 +81,16 @@ record Answer(Kind kind, String status, String text, long retryMillis) {
     }
 
     /** Returns how long to wait after an error: the server's retry delay plus up to 50% jitter. */
-    long pauseMicros() {
+    long backoffMicros() {
         if (retryMillis == 0) {
-            return TimeUnit.MILLISECONDS.toMicros(PAUSE_MILLIS);
+            return TimeUnit.MILLISECONDS.toMicros(DEFAULT_RETRY_MILLIS);
         }
-        double later = LATER_MAX * ThreadLocalRandom.current().nextDouble();
+        double later = JITTER_MAX * ThreadLocalRandom.current().nextDouble();
         return (long) (TimeUnit.MILLISECONDS.toMicros(retryMillis) * (1 + later));
     }
 
     /** Returns whether this is a definite answer: a success or a conflict. */
-    boolean decides() {
+    boolean isDefinite() {
         return kind == Kind.DONE || kind == Kind.CONFLICT;
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         footer = {HelpTexts.WORKLOADS, HelpTexts.COLUMNS})
 public final class Bench implements Callable<Integer> {
     // The warm-up load. A freshly started JVM is still compiling, so its figures are not representative.
-    private static final Step WARMUP = new Step.Clients(64);
+    private static final LoadLevel WARMUP = new LoadLevel.Clients(64);
 
     private static final String RUSH = "rush";
 
@@ -58,7 +58,7 @@ public final class Bench implements Callable<Integer> {
     private boolean inTurns;
 
     @Mixin
-    private Against against;
+    private BaselineOptions against;
 
     @Mixin
     private Morning morning;
@@ -67,13 +67,13 @@ public final class Bench implements Callable<Integer> {
     private RushOptions rush;
 
     @Mixin
-    private Onlookers onlookers;
+    private BackgroundReaders onlookers;
 
     @Mixin
     private Watchers watchers;
 
     @Mixin
-    private Restarts restarts;
+    private RestartMeasurement restarts;
 
     @Option(names = "--node-option", description = "of each node that it starts, such as --node-option=--sample-data")
     private List<String> nodeOptions = List.of();
@@ -114,13 +114,14 @@ public final class Bench implements Callable<Integer> {
                 var servers = servers(connections)) {
             servers.renice(niceness);
             var report = new Report("bench", spec);
-            if (against.isWanted()) {
+            if (against.isEnabled()) {
                 compare(connections, servers, report);
             } else {
                 System.out.println(Series.heading());
                 for (var each : through) {
                     var route = servers.route(each, measure.connections());
-                    new Session(new Runner(measure.times()), servers, new Library(servers, route), each, report).run();
+                    new Session(new Runner(measure.times()), servers, new BenchLibrary(servers, route), each, report)
+                            .run();
                 }
             }
             return finish(report);
@@ -137,9 +138,9 @@ public final class Bench implements Callable<Integer> {
             others.renice(niceness);
             System.out.println(Series.heading());
             for (var way : through) {
-                for (var name : wanted()) {
-                    var lanes = Against.lanes(List.of(servers, others), name, way, measure.connections());
-                    new Duel(new Runner(measure.times()), report).run(lanes, WARMUP, measure.steps());
+                for (var name : selectedWorkloads()) {
+                    var lanes = BaselineOptions.lanes(List.of(servers, others), name, way, measure.connections());
+                    new AlternatingComparison(new Runner(measure.times()), report).run(lanes, WARMUP, measure.steps());
                 }
             }
         }
@@ -154,7 +155,7 @@ public final class Bench implements Callable<Integer> {
         morning.check(workloads, spec);
         rush.check();
         onlookers.check();
-        against.check(wanted());
+        against.check(selectedWorkloads());
         restarts.check(isPlain());
         var known = new ArrayList<>(LibraryWorkloads.NAMES);
         known.addAll(LibraryWorkloads.STUDENTS);
@@ -178,9 +179,14 @@ public final class Bench implements Callable<Integer> {
 
     /** Returns whether this run measures only its own nodes, directly, with one steady workload at a time. */
     private boolean isPlain() {
-        boolean alone = onlookers.text().isEmpty() && watchers.text().isEmpty();
-        boolean own = nodes.isEmpty() && !against.isWanted() && niceness == 0;
-        return alone && own && !inTurns && through.equals(List.of("all")) && !wanted().contains(RUSH);
+        boolean alone =
+                onlookers.nameSuffix().isEmpty() && watchers.nameSuffix().isEmpty();
+        boolean own = nodes.isEmpty() && !against.isEnabled() && niceness == 0;
+        return alone
+                && own
+                && !inTurns
+                && through.equals(List.of("all"))
+                && !selectedWorkloads().contains(RUSH);
     }
 
     private void checkCombinations() {
@@ -190,13 +196,13 @@ public final class Bench implements Callable<Integer> {
         if (niceness > 0 && !nodes.isEmpty()) {
             throw new IllegalArgumentException("--nice is for its own nodes");
         }
-        if (against.isWanted()
+        if (against.isEnabled()
                 && !(nodes.isEmpty()
-                        && onlookers.text().isEmpty()
-                        && watchers.text().isEmpty())) {
+                        && onlookers.nameSuffix().isEmpty()
+                        && watchers.nameSuffix().isEmpty())) {
             throw new IllegalArgumentException("--against starts all nodes itself, with nobody beside");
         }
-        if (inTurns && (against.isWanted() || wanted().contains(RUSH))) {
+        if (inTurns && (against.isEnabled() || selectedWorkloads().contains(RUSH))) {
             throw new IllegalArgumentException("--in-turns can't be combined with --against or the workload rush");
         }
         if (!nodes.isEmpty() && tokenFile == null) {
@@ -211,11 +217,11 @@ public final class Bench implements Callable<Integer> {
                         connections, nodes, http, Files.readString(tokenFile).strip());
     }
 
-    private List<String> wanted() {
+    private List<String> selectedWorkloads() {
         if (!workloads.isEmpty()) {
             return workloads;
         }
-        return measure.quick() && !against.isWanted()
+        return measure.quick() && !against.isEnabled()
                 ? Stream.concat(LibraryWorkloads.NAMES.stream(), Stream.of(RUSH))
                         .toList()
                 : List.of("reserve", "read-linearizable");
@@ -225,34 +231,35 @@ public final class Bench implements Callable<Integer> {
     private final class Session {
         private final Runner runner;
         private final Nodes servers;
-        private final Library library;
-        private final String way;
+        private final BenchLibrary library;
+        private final String route;
         private final Report report;
 
-        private Session(Runner runner, Nodes servers, Library library, String way, Report report) {
+        private Session(Runner runner, Nodes servers, BenchLibrary library, String way, Report report) {
             this.runner = runner;
             this.servers = servers;
             this.library = library;
-            this.way = way;
+            this.route = way;
             this.report = report;
         }
 
         private void run() throws InterruptedException {
             if (inTurns) {
-                var lanes = wanted().stream()
-                        .map(name -> new Duel.Lane(way, servers, LibraryWorkloads.of(name, library), way))
+                var lanes = selectedWorkloads().stream()
+                        .map(name -> new AlternatingComparison.Lane(
+                                route, servers, LibraryWorkloads.of(name, library), route))
                         .toList();
-                new Duel(runner, report).run(lanes, WARMUP, measure.steps());
+                new AlternatingComparison(runner, report).run(lanes, WARMUP, measure.steps());
             } else {
-                oneAfterAnother();
+                runSequentially();
             }
             if (!nodes.isEmpty()) {
                 library.makeRoom(); // later sessions use these nodes too
             }
         }
 
-        private void oneAfterAnother() throws InterruptedException {
-            for (var name : wanted()) {
+        private void runSequentially() throws InterruptedException {
+            for (var name : selectedWorkloads()) {
                 if (name.equals(RUSH)) {
                     rush();
                 } else {
@@ -262,69 +269,70 @@ public final class Bench implements Callable<Integer> {
         }
 
         private void measure(Workload workload) throws InterruptedException {
-            var crowd = watchers.begin(library, servers);
-            try (var beside = onlookers.begin(library)) {
+            var crowd = watchers.start(library, servers);
+            try (var beside = onlookers.start(library)) {
                 boolean steady = runner.warmUp(workload, WARMUP);
                 var measured = new ArrayList<Series>();
                 for (var step : measure.steps()) {
-                    beside.forget();
-                    crowd.ifPresent(Watchers.Crowd::forget);
+                    beside.resetStatistics();
+                    crowd.ifPresent(Watchers.RunningWatchers::resetStatistics);
                     var windows = new ArrayList<Window>();
                     var alone = new ArrayList<Window>();
                     for (int i = 0; i < runner.times().windows(); i++) {
-                        Runner.room(workload);
-                        crowd.ifPresent(watching -> watching.measure(true));
+                        Runner.prepare(workload);
+                        crowd.ifPresent(watching -> watching.setMeasuring(true));
                         windows.add(runner.window(servers, workload, step));
-                        crowd.ifPresent(watching -> watching.measure(false));
-                        if (beside.isAnybody()) {
-                            beside.rest();
+                        crowd.ifPresent(watching -> watching.setMeasuring(false));
+                        if (beside.isEnabled()) {
+                            beside.pause();
                             alone.add(runner.window(servers, workload, step));
-                            beside.look();
+                            beside.resume();
                         }
                     }
-                    beside.rest();
-                    measured.add(new Series(subject(workload, onlookers.text()), step, steady, List.copyOf(windows)));
+                    beside.pause();
+                    measured.add(
+                            new Series(subject(workload, onlookers.nameSuffix()), step, steady, List.copyOf(windows)));
                     report.add(measured.getLast());
-                    beside.tell(report);
-                    if (beside.isAnybody()) {
+                    beside.report(report);
+                    if (beside.isEnabled()) {
                         report.add(new Series(subject(workload, ""), step, steady, List.copyOf(alone)));
                     }
-                    crowd.ifPresent(watching -> watching.tell(report));
+                    crowd.ifPresent(watching -> watching.report(report));
                 }
                 restarts.measure(servers, workload, measured.getLast(), report);
             } finally {
-                crowd.ifPresent(Watchers.Crowd::close);
+                crowd.ifPresent(Watchers.RunningWatchers::close);
             }
         }
 
         private Series.Subject subject(Workload workload, String beside) {
-            return new Series.Subject(servers.name(), workload.name() + beside + watchers.text(), way);
+            return new Series.Subject(servers.name(), workload.name() + beside + watchers.nameSuffix(), route);
         }
 
         private void rush() throws InterruptedException {
             boolean steady = runner.warmUp(LibraryWorkloads.of("reserve", library), WARMUP);
             var windows = new ArrayList<Window>();
-            var subject = new Series.Subject(servers.name(), RUSH, way);
+            var subject = new Series.Subject(servers.name(), RUSH, route);
             for (int i = 0; i < runner.times().windows(); i++) {
                 library.makeRoom();
                 windows.add(rushOnce(subject));
             }
-            report.add(new Series(subject, new Step.Clients(rush.clients()), steady, List.copyOf(windows)));
+            report.add(new Series(subject, new LoadLevel.Clients(rush.clients()), steady, List.copyOf(windows)));
         }
 
         private Window rushOnce(Series.Subject subject) throws InterruptedException {
             var slots = library.new Slots(1 + rush.slots() / 1000);
             var hours = Stream.generate(slots::next).limit(rush.slots()).toList();
             try (var crowd = new Rush(library, hours, rush.attemptsPerSlot())) {
-                var window = runner.burst(servers, crowd, rush.clients(), crowd.attemptsInAll());
-                crowd.made().forEach(library::keep);
+                var window = runner.burst(servers, crowd, rush.clients(), crowd.totalAttempts());
+                crowd.reservationIds().forEach(library::keep);
                 var problems = crowd.problems();
                 problems.forEach(each -> report.problem(subject.text() + ": " + each));
-                report.put("rush " + way, outcome(crowd, problems));
+                report.put("rush " + route, outcome(crowd, problems));
                 System.out.printf(
                         "%s: %,d attempts for %,d slots, %,d times told to come again; %s%n",
                         subject.text(),
-                        crowd.attemptsInAll(),
+                        crowd.totalAttempts(),
                         hours.size(),
                         crowd.refusals(),
                         problems.isEmpty() ? "every slot decided once" : problems.size() + " problems");
@@ -334,8 +342,8 @@ public final class Bench implements Callable<Integer> {
 
         private static Map<String, Object> outcome(Rush crowd, List<String> problems) {
             var outcome = new LinkedHashMap<String, Object>();
-            outcome.put("attempts", crowd.attemptsInAll());
-            outcome.put("made", crowd.made().size());
+            outcome.put("attempts", crowd.totalAttempts());
+            outcome.put("made", crowd.reservationIds().size());
             outcome.put("refusals", crowd.refusals());
             outcome.put("every_slot_decided_once", problems.isEmpty());
             return outcome;

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
                 + "commit. All run; each is warmed up until it is steady; then their windows alternate.",
         footer = HelpTexts.COLUMNS)
 public final class BenchPeers implements Callable<Integer> {
-    private static final Step WARMUP = new Step.Clients(64);
+    private static final LoadLevel WARMUP = new LoadLevel.Clients(64);
     private static final int STANDBYS = 4;
     private static final List<String> PEERS = List.of("etcd", "postgres", "postgres-alone");
     private static final List<String> KINDS = List.of("writes", "reads");
@@ -77,7 +77,7 @@ public final class BenchPeers implements Callable<Integer> {
             var lanes = lanes(connections);
             System.out.println(Series.heading());
             for (var kind : kinds) {
-                var duel = new Duel(runner, report);
+                var duel = new AlternatingComparison(runner, report);
                 duel.run(lanes.stream().filter(lane -> lane.kind().equals(kind)).toList(), WARMUP, measure.steps());
             }
             boolean good = report.finish(measure.json("bench-peers"), measure.plot("bench-peers"));
@@ -113,41 +113,42 @@ public final class BenchPeers implements Callable<Integer> {
     }
 
     /** Returns the systems to measure. DL-SMS comes first, because it is the baseline. */
-    private List<Duel.Lane> lanes(Connections connections) throws IOException, SQLException {
-        var lanes = new ArrayList<Duel.Lane>();
-        lanes.addAll(ours(connections));
+    private List<AlternatingComparison.Lane> lanes(Connections connections) throws IOException, SQLException {
+        var lanes = new ArrayList<AlternatingComparison.Lane>();
+        lanes.addAll(ownLanes(connections));
         for (var each : peers) {
             lanes.addAll(each.equals("etcd") ? etcd(connections) : postgres(each.equals("postgres") ? STANDBYS : 0));
         }
         return lanes;
     }
 
-    private List<Duel.Lane> ours(Connections connections) {
+    private List<AlternatingComparison.Lane> ownLanes(Connections connections) {
         var nodes = own(Nodes.start(connections, nodeOptions));
-        var library = new Library(nodes, nodes.route("all", measure.connections()));
+        var library = new BenchLibrary(nodes, nodes.route("all", measure.connections()));
         return List.of(
-                new Duel.Lane("writes", nodes, LibraryWorkloads.of("reserve", library), "all"),
-                new Duel.Lane("reads", nodes, LibraryWorkloads.of("read-linearizable", library), "all"));
+                new AlternatingComparison.Lane("writes", nodes, LibraryWorkloads.of("reserve", library), "all"),
+                new AlternatingComparison.Lane(
+                        "reads", nodes, LibraryWorkloads.of("read-linearizable", library), "all"));
     }
 
-    private List<Duel.Lane> etcd(Connections connections) {
+    private List<AlternatingComparison.Lane> etcd(Connections connections) {
         var members = own(Etcd.start(connections, etcd));
         var leader = members.route("leader", measure.connections());
         var all = members.route("all", measure.connections());
         return List.of(
-                new Duel.Lane("writes", members, members.put(leader), "leader"),
-                new Duel.Lane("writes", members, members.put(all), "all"),
-                new Duel.Lane("writes", members, members.create(leader), "leader"),
-                new Duel.Lane("reads", members, members.read(leader), "leader"),
-                new Duel.Lane("reads", members, members.read(all), "all"));
+                new AlternatingComparison.Lane("writes", members, members.put(leader), "leader"),
+                new AlternatingComparison.Lane("writes", members, members.put(all), "all"),
+                new AlternatingComparison.Lane("writes", members, members.create(leader), "leader"),
+                new AlternatingComparison.Lane("reads", members, members.read(leader), "leader"),
+                new AlternatingComparison.Lane("reads", members, members.read(all), "all"));
     }
 
-    private List<Duel.Lane> postgres(int standbys) throws SQLException {
+    private List<AlternatingComparison.Lane> postgres(int standbys) throws SQLException {
         var servers = own(Postgres.start(postgresPrograms.orElseGet(Postgres::installed), standbys));
         var clients = own(new PostgresClients(servers));
         var way = standbys == 0 ? "no standby" : "2 of " + standbys;
         return List.of(
-                new Duel.Lane("writes", servers, clients.reserve(), way),
-                new Duel.Lane("reads", servers, clients.read(), way));
+                new AlternatingComparison.Lane("writes", servers, clients.reserve(), way),
+                new AlternatingComparison.Lane("reads", servers, clients.read(), way));
     }
 }

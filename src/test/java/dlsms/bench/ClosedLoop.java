@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Asynchronous clients that each send their next call when the previous one is answered. */
 final class ClosedLoop implements Load {
-    private static final long LAST_ANSWERS_SECONDS_MAX = 60;
+    private static final long DRAIN_SECONDS_MAX = 60;
 
     private final Workload workload;
     private final long callsMax;
     private final CountDownLatch running;
     private final AtomicLong calls = new AtomicLong();
     private final Meter meter = new Meter();
-    private final ScheduledExecutorService pauses = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService retryScheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("pauses").factory());
     private volatile boolean stopping;
 
@@ -55,19 +55,19 @@ final class ClosedLoop implements Load {
     public void close() {
         stopping = true;
         try {
-            if (!running.await(LAST_ANSWERS_SECONDS_MAX, TimeUnit.SECONDS)) {
+            if (!running.await(DRAIN_SECONDS_MAX, TimeUnit.SECONDS)) {
                 throw new IllegalStateException(running.getCount() + " calls were never answered");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            pauses.shutdownNow();
+            retryScheduler.shutdownNow();
         }
     }
 
-    private final class Client implements Reply {
+    private final class Client implements AnswerCallback {
         private final int number;
-        private long begun;
+        private long startNanos;
 
         private Client(int number) {
             this.number = number;
@@ -83,18 +83,18 @@ final class ClosedLoop implements Load {
                 running.countDown();
                 return;
             }
-            begun = System.nanoTime();
+            startNanos = System.nanoTime();
             workload.send(this);
         }
 
         // Backs off after an error, because a call that fails immediately would cause a busy loop.
         @Override
-        public void answered(Answer answer) {
-            meter.count(answer, begun);
-            if (answer.decides()) {
+        public void onAnswer(Answer answer) {
+            meter.count(answer, startNanos);
+            if (answer.isDefinite()) {
                 send();
             } else {
-                pauses.schedule(this::send, answer.pauseMicros(), TimeUnit.MICROSECONDS);
+                retryScheduler.schedule(this::send, answer.backoffMicros(), TimeUnit.MICROSECONDS);
             }
         }
     }

@@ -16,12 +16,12 @@ class ClosedLoopTest {
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             int number = calls.incrementAndGet();
             var answer = number <= refusals
                     ? Answer.of(Status.UNAVAILABLE.withDescription("away"))
                     : number % 4 == 0 ? Answer.CONFLICT : Answer.DONE;
-            thread.execute(() -> reply.answered(answer));
+            thread.execute(() -> reply.onAnswer(answer));
         }
     }
 
@@ -32,7 +32,7 @@ class ClosedLoopTest {
             load.awaitAll(60);
             var reading = load.meter().read();
 
-            assertThat(reading.decided()).isEqualTo(1_000);
+            assertThat(reading.definiteCount()).isEqualTo(1_000);
             assertThat(reading.conflicts()).isEqualTo(250);
             assertThat(reading.errors()).isEmpty();
         }
@@ -45,7 +45,7 @@ class ClosedLoopTest {
             load.awaitAll(60);
             var reading = load.meter().read();
 
-            assertThat(reading.decided()).isEqualTo(95);
+            assertThat(reading.definiteCount()).isEqualTo(95);
             assertThat(reading.errors()).containsEntry("UNAVAILABLE", 5L).hasSize(1);
             assertThat(load.meter().lastError()).isEqualTo("UNAVAILABLE away");
         }
@@ -59,9 +59,9 @@ class ClosedLoopTest {
         meter.count(Answer.CONFLICT, System.nanoTime());
 
         var second = meter.read();
-        assertThat(second.decided()).isEqualTo(1);
+        assertThat(second.definiteCount()).isEqualTo(1);
         assertThat(second.conflicts()).isEqualTo(1);
-        assertThat(meter.read().decided()).isZero();
+        assertThat(meter.read().definiteCount()).isZero();
     }
 
     @Test

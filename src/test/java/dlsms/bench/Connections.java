@@ -61,7 +61,7 @@ final class Connections implements AutoCloseable {
         }
 
         /** Returns the channel for a reply's client. A client always uses the same channel. */
-        Channel of(Reply reply) {
+        Channel of(AnswerCallback reply) {
             return of(reply.client().orElseGet(turn::getAndIncrement));
         }
 
@@ -88,7 +88,7 @@ final class Connections implements AutoCloseable {
     }
 
     /** Returns a separate connection to the address, which no route uses. */
-    synchronized Channel aside(String address) {
+    synchronized Channel dedicatedChannel(String address) {
         return channels.computeIfAbsent("aside " + address, ignored -> List.of(connect(address)))
                 .getFirst();
     }

@@ -17,13 +17,13 @@ final class CurrentPage implements StudentPage {
     private final Set<Network> waiting = new HashSet<>();
 
     @Override
-    public CompletableFuture<?> open(Wish wish, Network network) {
+    public CompletableFuture<?> open(SeatChoice wish, Network network) {
         return CompletableFuture.allOf(
                 network.watch(LIVE_PATH, () -> network.get(OWN_DATA)),
                 loadLocally(place(wish) + "&prefer_reserved=true", "0", network));
     }
 
-    private static String place(Wish wish) {
+    private static String place(SeatChoice wish) {
         return OVERVIEW + "branch=" + BRANCH + "&area=" + wish.encodedArea();
     }
 
@@ -42,7 +42,7 @@ final class CurrentPage implements StudentPage {
     }
 
     @Override
-    public CompletableFuture<Outcome> tap(Wish wish, Network network) {
+    public CompletableFuture<Outcome> tap(SeatChoice wish, Network network) {
         String near = wish.lastSeat() == 0 ? "" : ",\"near_seat_id\":" + wish.lastSeat();
         String body = """
                 {%s,"preferences":[{"branch":"%s","area":"%s","features":[]%s},{"branch":"%2$s","features":[]}],\
@@ -51,7 +51,7 @@ final class CurrentPage implements StudentPage {
                 .thenCompose(response -> reload(wish, response, network).thenApply(loaded -> outcome(response)));
     }
 
-    private CompletableFuture<Void> reload(Wish wish, Response response, Network network) {
+    private CompletableFuture<Void> reload(SeatChoice wish, Response response, Network network) {
         if (response.status() != 200) {
             return network.get(place(wish));
         }

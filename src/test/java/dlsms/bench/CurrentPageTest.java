@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.bench.StudentPage.Request;
 import dlsms.bench.StudentPage.Response;
-import dlsms.bench.StudentPage.Wish;
+import dlsms.bench.StudentPage.SeatChoice;
 import dlsms.browser.Browser;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
@@ -82,7 +82,7 @@ class CurrentPageTest {
             List<String> tap = takeRequests(browser);
 
             JsonObject made = alice.reservations().getFirst();
-            var wish = new Wish(AREA, lastSeat, time(made, "start_time"), time(made, "end_time"));
+            var wish = new SeatChoice(AREA, lastSeat, time(made, "start_time"), time(made, "end_time"));
             var page = new CurrentPage();
             assertThat(requestsOf(network -> page.open(wish, network))).containsExactlyInAnyOrderElementsOf(opening);
             assertThat(requestsOf(network -> page.tap(wish, network))).isEqualTo(tap);

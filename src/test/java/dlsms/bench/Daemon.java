@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A third-party server process whose output goes to a file. It is killed when this JVM exits. */
 final class Daemon implements AutoCloseable {
-    private static final int LINES_SHOWN = 30;
-    private static final int ENDS_WITHIN_SECONDS = 30;
+    private static final int TAIL_LINES = 30;
+    private static final int EXIT_TIMEOUT_SECONDS = 30;
 
     private final Process process;
     private final Path log;
@@ -39,7 +39,7 @@ final class Daemon implements AutoCloseable {
     }
 
     /** @throws IllegalStateException if the process has exited; the message includes its last output */
-    void checkRuns() {
+    void checkRunning() {
         if (!process.isAlive()) {
             throw new IllegalStateException("it ended with " + process.exitValue() + ":\n" + tail());
         }
@@ -48,7 +48,7 @@ final class Daemon implements AutoCloseable {
     private String tail() {
         try {
             var lines = Files.readAllLines(log);
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -64,7 +64,7 @@ final class Daemon implements AutoCloseable {
     public void close() {
         destroy();
         try {
-            if (!process.waitFor(ENDS_WITHIN_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException(process.info() + " does not end");
             }
             Runtime.getRuntime().removeShutdownHook(hook);

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A five-member etcd cluster on loopback with default settings. Only its workloads are thread-safe. */
-final class Etcd implements Contender {
+final class Etcd implements SystemUnderTest {
     private static final int SIZE = 5;
-    private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final int DEADLINE_SECONDS = 5;
 
     // A larger storage quota, because by default etcd refuses writes beyond 2 GiB.
@@ -104,19 +104,19 @@ final class Etcd implements Contender {
 
     private void awaitLeader() {
         await("etcd has a leader")
-                .atMost(STARTS_WITHIN)
+                .atMost(STARTUP_TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .until(() -> {
-                    members.forEach(each -> each.process().checkRuns());
-                    return members.stream().anyMatch(this::leads);
+                    members.forEach(each -> each.process().checkRunning());
+                    return members.stream().anyMatch(this::isLeader);
                 });
     }
 
-    private boolean leads(Member member) {
+    private boolean isLeader(Member member) {
         var options = CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
         try {
-            return EtcdWire.leads(ClientCalls.blockingUnaryCall(
-                    connections.aside(member.address()), EtcdWire.STATUS, options, new byte[0]));
+            return EtcdWire.isLeader(ClientCalls.blockingUnaryCall(
+                    connections.dedicatedChannel(member.address()), EtcdWire.STATUS, options, new byte[0]));
         } catch (StatusRuntimeException e) {
             return false;
         }
@@ -126,18 +126,18 @@ final class Etcd implements Contender {
     Route route(String through, int atLeast) {
         var asked = through.equals("all")
                 ? members
-                : members.stream().filter(this::leads).toList();
+                : members.stream().filter(this::isLeader).toList();
         return connections.route(asked.stream().map(Member::address).toList(), atLeast);
     }
 
     /** Returns a workload that puts a new key unconditionally with each call. */
     Workload put(Route route) {
-        return new Keys("put", route, prefix);
+        return new KeyWorkload("put", route, prefix);
     }
 
     /** Returns a workload that creates a new key, if absent, with each call. */
     Workload create(Route route) {
-        return new Keys("create-if-absent", route, prefix);
+        return new KeyWorkload("create-if-absent", route, prefix);
     }
 
     /** Writes a thousand keys, and returns a workload of linearizable reads of them. */
@@ -146,10 +146,10 @@ final class Etcd implements Contender {
             var options = CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS); // per call
             ClientCalls.blockingUnaryCall(route.next(), EtcdWire.PUT, options, EtcdWire.put(prefix + "/" + i, VALUE));
         }
-        return new Keys("read", route, prefix);
+        return new KeyWorkload("read", route, prefix);
     }
 
-    private static final class Keys implements Workload {
+    private static final class KeyWorkload implements Workload {
         private static final AtomicLong NEXT = new AtomicLong();
 
         private final String name;
@@ -163,7 +163,7 @@ final class Etcd implements Contender {
                 new Metadata(),
                 a -> EtcdWire.count(a) == 1 ? Answer.DONE : new Answer(Answer.Kind.FAILED, "NO_SUCH_KEY", ""));
 
-        private Keys(String name, Route route, String prefix) {
+        private KeyWorkload(String name, Route route, String prefix) {
             this.name = name;
             this.route = route;
             this.prefix = prefix;
@@ -175,7 +175,7 @@ final class Etcd implements Contender {
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             switch (name) {
                 case "put" -> put.send(route.of(reply), EtcdWire.put(newKey(), VALUE), reply);
                 case "create-if-absent" -> create.send(route.of(reply), EtcdWire.create(newKey(), VALUE), reply);
@@ -205,7 +205,7 @@ final class Etcd implements Contender {
                     var page = MetricsPage.of(member.address());
                     return new Sample(
                             member.name(),
-                            leads(member),
+                            isLeader(member),
                             ProcFs.cpuSeconds(pid),
                             ProcFs.rssBytes(pid),
                             sent.getOrDefault(pid, Double.NaN),
@@ -224,6 +224,6 @@ final class Etcd implements Contender {
     @Override
     public void close() {
         members.forEach(each -> each.process().close());
-        members.forEach(each -> RealCluster.removeBelow(folder.resolve(each.name())));
+        members.forEach(each -> RealCluster.deleteContents(folder.resolve(each.name())));
     }
 }

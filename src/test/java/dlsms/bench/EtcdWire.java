@@ -105,7 +105,7 @@ final class EtcdWire {
     }
 
     /** Returns whether the member that answered {@link #STATUS} is the leader. */
-    static boolean leads(byte[] answer) {
+    static boolean isLeader(byte[] answer) {
         long leader = number(answer, STATUS_LEADER);
         return leader != 0 && leader == number(part(answer, HEADER), HEADER_MEMBER);
     }

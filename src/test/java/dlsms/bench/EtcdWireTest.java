@@ -29,8 +29,8 @@ class EtcdWireTest {
         assertThat(EtcdWire.created(bytes("0a021001 1001 1a00"))).isTrue();
         assertThat(EtcdWire.created(bytes("0a021001 1a00"))).isFalse();
         assertThat(EtcdWire.count(bytes("0a021001 12030a016b 2001"))).isEqualTo(1);
-        assertThat(EtcdWire.leads(bytes("0a0410071801 1203332e34 2007"))).isTrue();
-        assertThat(EtcdWire.leads(bytes("0a0410071801 1203332e34 2008"))).isFalse();
-        assertThat(EtcdWire.leads(bytes("0a021001"))).isFalse();
+        assertThat(EtcdWire.isLeader(bytes("0a0410071801 1203332e34 2007"))).isTrue();
+        assertThat(EtcdWire.isLeader(bytes("0a0410071801 1203332e34 2008"))).isFalse();
+        assertThat(EtcdWire.isLeader(bytes("0a021001"))).isFalse();
     }
 }

@@ -15,16 +15,16 @@ enum Figure {
             "conflicts_percent",
             "confl. %",
             1,
-            window -> 100 * window.each(window.reading().conflicts())),
+            window -> 100 * window.perCall(window.reading().conflicts())),
     ERRORS("errors", "errors", 0, Window::errors),
     BACKLOG("backlog", "backlog", 0, Window::backlog),
-    CPU("cpu_us", "CPU us", 1, window -> 1e6 * window.each(window.usage().cpuSeconds())),
+    CPU("cpu_us", "CPU us", 1, window -> 1e6 * window.perCall(window.usage().cpuSeconds())),
     LEADER_CPU(
             "leader_cpu_us",
             "leader",
             1,
-            window -> 1e6 * window.each(window.usage().leaderCpuSeconds())),
-    GENERATOR_CPU("generator_cpu_us", "gener.", 1, window -> 1e6 * window.each(window.generatorCpuSeconds())),
+            window -> 1e6 * window.perCall(window.usage().leaderCpuSeconds())),
+    GENERATOR_CPU("generator_cpu_us", "gener.", 1, window -> 1e6 * window.perCall(window.generatorCpuSeconds())),
     SYNCS("syncs_per_second", "syncs/s", 0, window -> window.usage().syncs() / window.seconds()),
     ENTRIES_PER_SYNC(
             "entries_per_sync",
@@ -33,7 +33,8 @@ enum Figure {
             window -> window.usage().syncs() == 0
                     ? Double.NaN
                     : window.usage().entries() / window.usage().syncs()),
-    SENT_BYTES("sent_bytes", "B sent", 0, window -> window.each(window.usage().sentBytes())),
+    SENT_BYTES(
+            "sent_bytes", "B sent", 0, window -> window.perCall(window.usage().sentBytes())),
     GC("gc_ms_per_second", "GC ms/s", 1, window -> 1e3 * window.usage().gcSeconds() / window.seconds()),
     RSS("rss_mib", "RSS MiB", 0, window -> window.usage().rssBytesMax() / (1 << 20));
 

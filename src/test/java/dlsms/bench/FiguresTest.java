@@ -78,7 +78,7 @@ class FiguresTest {
         var subject = new Series.Subject("dlsms", "reserve", "all");
         var windows = List.of(window(usage), window(usage.times(2)), window(usage.times(3)));
 
-        assertThat(new Series(subject, new Step.Clients(1), true, windows).json())
+        assertThat(new Series(subject, new LoadLevel.Clients(1), true, windows).json())
                 .extractingByKey("threads_cpu_us", InstanceOfAssertFactories.map(String.class, Double.class))
                 .containsOnlyKeys("loop", "a")
                 .hasEntrySatisfying("loop", micros -> assertThat(micros).isCloseTo(200, within(0.01)))
@@ -112,7 +112,10 @@ class FiguresTest {
     @Test
     void unknownFigureIsNullInJsonAndADashInTheTable() {
         var series = new Series(
-                new Series.Subject("dlsms", "re\"serve", "all"), new Step.Clients(64), true, List.of(window(NOTHING)));
+                new Series.Subject("dlsms", "re\"serve", "all"),
+                new LoadLevel.Clients(64),
+                true,
+                List.of(window(NOTHING)));
         Map<String, Object> json = new Yaml().load(Json.write(series.json()));
 
         assertThat(json).containsEntry("workload", "re\"serve").containsEntry("clients", 64);

@@ -1,7 +1,7 @@
 package dlsms.bench;
 
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Outcome;
+import dlsms.core.model.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,12 +37,12 @@ record FilesPage(List<Request> opening, List<Request> rush) implements StudentPa
     }
 
     @Override
-    public CompletableFuture<?> open(Wish wish, Network network) {
+    public CompletableFuture<?> open(SeatChoice wish, Network network) {
         return network.sendAll(opening.stream());
     }
 
     @Override
-    public CompletableFuture<Outcome> tap(Wish wish, Network network) {
+    public CompletableFuture<Outcome> tap(SeatChoice wish, Network network) {
         return network.sendAll(rush.stream()).thenApply(loaded -> Outcome.SEATED);
     }
 }

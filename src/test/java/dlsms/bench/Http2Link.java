@@ -80,7 +80,7 @@ final class Http2Link {
      *
      * @param certificate the server's own. Trusting it directly saves a signature check for each connection
      */
-    static SslContext trusting(Path certificate) throws IOException {
+    static SslContext clientSslContext(Path certificate) throws IOException {
         return SslContextBuilder.forClient()
                 .trustManager(certificate.toFile())
                 .endpointIdentificationAlgorithm(null)

@@ -24,7 +24,7 @@ final class LibraryWorkloads {
      *
      * @param name one of {@link #NAMES}
      */
-    static Workload of(String name, Library library) {
+    static Workload of(String name, BenchLibrary library) {
         return switch (name) {
             case "reserve" -> new Reserve(library, library.new Slots(RESERVE_SEATS), false);
             case "reserve-once" -> new Reserve(library, library.new Slots(RESERVE_SEATS), true);
@@ -43,7 +43,7 @@ final class LibraryWorkloads {
         };
     }
 
-    private static List<Hour> hours(Library library) {
+    private static List<Hour> hours(BenchLibrary library) {
         var pool = new SlotPool(library.readSeats());
         return java.util.stream.Stream.generate(pool::next).limit(1000).toList();
     }
@@ -53,14 +53,14 @@ final class LibraryWorkloads {
      *
      * @param once whether each call has a request id, so that it could be retried
      */
-    private record Reserve(Library library, Library.Slots slots, boolean once) implements Workload {
+    private record Reserve(BenchLibrary library, BenchLibrary.Slots slots, boolean once) implements Workload {
         @Override
         public String name() {
             return once ? "reserve-once" : "reserve";
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             if (once) {
                 library.reserveOnce(slots.next(), reply);
             } else {
@@ -85,15 +85,15 @@ final class LibraryWorkloads {
         private static final int SEATS = 50;
         private static final int ATTEMPTS_PER_SLOT = 10;
 
-        private final Library library;
-        private final Library.Slots slots;
+        private final BenchLibrary library;
+        private final BenchLibrary.Slots slots;
         private final AtomicLong attempts = new AtomicLong();
-        private volatile List<Hour> wanted;
+        private volatile List<Hour> contendedSlots;
 
-        private Contend(Library library) {
+        private Contend(BenchLibrary library) {
             this.library = library;
             this.slots = library.new Slots(SEATS);
-            this.wanted = nextHour();
+            this.contendedSlots = nextHour();
         }
 
         // Returns the next hour of every seat. The pool hands out one hour of all seats before the next hour.
@@ -111,11 +111,11 @@ final class LibraryWorkloads {
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             if (attempts.incrementAndGet() % (SEATS * ATTEMPTS_PER_SLOT) == 0) {
-                wanted = nextHour();
+                contendedSlots = nextHour();
             }
-            library.reserve(wanted.get(ThreadLocalRandom.current().nextInt(SEATS)), reply);
+            library.reserve(contendedSlots.get(ThreadLocalRandom.current().nextInt(SEATS)), reply);
         }
 
         @Override
@@ -131,34 +131,34 @@ final class LibraryWorkloads {
     }
 
     /** Asks whether one seat is free at a given hour. */
-    private record Read(Library library, List<Hour> hours, boolean stale) implements Workload {
+    private record Read(BenchLibrary library, List<Hour> hours, boolean stale) implements Workload {
         @Override
         public String name() {
             return stale ? "read-stale" : "read-linearizable";
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             library.check(hours.get(ThreadLocalRandom.current().nextInt(hours.size())), stale, reply);
         }
     }
 
     /** Lists the 25 seats of one area with a linearizable read. */
-    private record ReadArea(Library library) implements Workload {
+    private record ReadArea(BenchLibrary library) implements Workload {
         @Override
         public String name() {
             return "read-area";
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             library.list(reply);
         }
     }
 
     /** Makes nine linearizable reads for each reservation. */
     private record Mixed(Reserve write, Read read, AtomicLong calls) implements Workload {
-        private static final int READS_AND_WRITE = 10;
+        private static final int CALLS_PER_WRITE = 10;
 
         @Override
         public String name() {
@@ -166,8 +166,8 @@ final class LibraryWorkloads {
         }
 
         @Override
-        public void send(Reply reply) {
-            (calls.incrementAndGet() % READS_AND_WRITE == 0 ? write : read).send(reply);
+        public void send(AnswerCallback reply) {
+            (calls.incrementAndGet() % CALLS_PER_WRITE == 0 ? write : read).send(reply);
         }
 
         @Override

@@ -26,39 +26,39 @@ final class LiveStream extends SimpleChannelInboundHandler<ByteBuf> {
 
     /** Caches the first bytes and the id of the last event, since all streams of an event loop get the same events. */
     static final class LastEvent {
-        private byte[] begin = {};
+        private byte[] prefix = {};
         private long id;
     }
 
     private final LastEvent last;
-    private final LongConsumer seen;
+    private final LongConsumer onEventId;
     private final Inflater inflater = new Inflater(true);
-    private final byte[] begin = new byte[READ_BYTES];
+    private final byte[] prefix = new byte[READ_BYTES];
     private final StringBuilder line = new StringBuilder();
     private boolean isBody;
     private boolean isFirstChunk = true;
-    private int begun;
-    private long left;
+    private int prefixLength;
+    private long remainingBytes;
 
     /** @param seen called with the id of each event */
     LiveStream(LastEvent last, LongConsumer seen) {
         this.last = last;
-        this.seen = seen;
+        this.onEventId = seen;
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf data) {
         while (data.isReadable()) {
-            if (left > 0) {
-                chunk(data);
+            if (remainingBytes > 0) {
+                readChunk(data);
             } else {
-                character((char) data.readByte());
+                onCharacter((char) data.readByte());
             }
         }
     }
 
     /** Consumes one character of the HTTP headers or of a chunk size line. */
-    private void character(char next) {
+    private void onCharacter(char next) {
         if (next != '\n') {
             line.append(next);
             return;
@@ -66,51 +66,52 @@ final class LiveStream extends SimpleChannelInboundHandler<ByteBuf> {
         String text = line.toString().strip();
         line.setLength(0);
         if (isBody && !text.isEmpty()) {
-            left = Long.parseLong(text, 16);
-            begun = 0;
+            remainingBytes = Long.parseLong(text, 16);
+            prefixLength = 0;
         }
         isBody |= text.isEmpty();
     }
 
-    private void chunk(ByteBuf data) {
-        int kept = (int) Math.min(Math.min(READ_BYTES - begun, left), data.readableBytes());
-        data.readBytes(begin, begun, kept);
-        begun += kept;
-        left -= kept;
-        int skipped = (int) Math.min(left, data.readableBytes());
+    private void readChunk(ByteBuf data) {
+        int kept = (int) Math.min(Math.min(READ_BYTES - prefixLength, remainingBytes), data.readableBytes());
+        data.readBytes(prefix, prefixLength, kept);
+        prefixLength += kept;
+        remainingBytes -= kept;
+        int skipped = (int) Math.min(remainingBytes, data.readableBytes());
         data.skipBytes(skipped);
-        left -= skipped;
-        if (left == 0) {
-            event();
+        remainingBytes -= skipped;
+        if (remainingBytes == 0) {
+            finishEvent();
         }
     }
 
-    private void event() {
+    private void finishEvent() {
         int from = isFirstChunk ? GZIP_HEADER_BYTES : 0;
         isFirstChunk = false;
-        if (begun == last.begin.length && Arrays.equals(begin, 0, begun, last.begin, 0, begun)) {
-            seen.accept(last.id);
+        if (prefixLength == last.prefix.length
+                && Arrays.equals(prefix, 0, prefixLength, last.prefix, 0, prefixLength)) {
+            onEventId.accept(last.id);
             return;
         }
         byte[] text = new byte[READ_BYTES];
         try {
             inflater.reset();
-            inflater.setInput(begin, from, begun - from);
+            inflater.setInput(prefix, from, prefixLength - from);
             int size = inflater.inflate(text);
             Matcher id = ID.matcher(new String(text, 0, size, StandardCharsets.UTF_8));
             if (id.find()) {
-                last.begin = Arrays.copyOf(begin, begun);
+                last.prefix = Arrays.copyOf(prefix, prefixLength);
                 last.id = Long.parseLong(id.group(1));
-                seen.accept(last.id);
+                onEventId.accept(last.id);
             }
         } catch (DataFormatException e) {
-            seen.accept(0); // a part of a large event
+            onEventId.accept(0); // a part of a large event
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         inflater.end();
-        seen.accept(-1);
+        onEventId.accept(-1);
     }
 }

@@ -66,10 +66,11 @@ final class MeasureOptions {
         }
     }
 
-    List<Step> steps() {
+    List<LoadLevel> steps() {
         var closed = clients.isEmpty() && rates.isEmpty() ? (quick ? List.of(64) : List.of(1, 16, 64, 256)) : clients;
-        return Stream.<Step>concat(
-                        closed.stream().map(Step.Clients::new), rates.stream().map(Step.Rate::new))
+        return Stream.<LoadLevel>concat(
+                        closed.stream().map(LoadLevel.Clients::new),
+                        rates.stream().map(LoadLevel.Rate::new))
                 .toList();
     }
 

@@ -10,9 +10,9 @@ import org.HdrHistogram.Recorder;
 
 /** Counts answers and their latencies. Any thread may count, but only one thread may read. */
 final class Meter {
-    private static final int DIGITS = 3;
+    private static final int SIGNIFICANT_DIGITS = 3;
 
-    private final Recorder latencies = new Recorder(DIGITS);
+    private final Recorder latencies = new Recorder(SIGNIFICANT_DIGITS);
     private final LongAdder conflicts = new LongAdder();
     private final ConcurrentSkipListMap<String, LongAdder> errors = new ConcurrentSkipListMap<>();
     private volatile String lastError = "";
@@ -24,14 +24,14 @@ final class Meter {
      * @param errors the numbers of refused and failed calls by status; their latencies are not recorded
      */
     record Reading(Histogram microseconds, long conflicts, SortedMap<String, Long> errors) {
-        long decided() {
+        long definiteCount() {
             return microseconds.getTotalCount();
         }
     }
 
     /** @param begun the {@link System#nanoTime} at which the call was sent or was due */
     void count(Answer answer, long begun) {
-        if (answer.decides()) {
+        if (answer.isDefinite()) {
             latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(Math.max(0, System.nanoTime() - begun)));
             if (answer.kind() == Answer.Kind.CONFLICT) {
                 conflicts.increment();

@@ -12,7 +12,7 @@ import java.util.Optional;
 record MetricsPage(String text) {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /**
      * Fetches a server's metrics. Blocks.
@@ -22,7 +22,7 @@ record MetricsPage(String text) {
      */
     static Optional<MetricsPage> of(String address) {
         var request = HttpRequest.newBuilder(URI.create("http://" + address + "/metrics"))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         try {
             var answer = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());

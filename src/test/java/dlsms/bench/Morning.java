@@ -27,7 +27,7 @@ final class Morning {
             List.of("--workload", "--against", "--against-plain", "--node-option", "--quick", "--json");
 
     private static final int NODES_MAX = 5;
-    private static final int USUAL_STUDENTS = 2_000;
+    private static final int DEFAULT_STUDENTS = 2_000;
     private static final int STUDENTS_MAX = 20_000;
     private static final int ROUNDS_MAX = 12;
 
@@ -108,12 +108,12 @@ final class Morning {
         report.put("generator_tls", SslContext.defaultClientProvider());
         report.put(NAME, results);
         for (int nodes : clusterSizes) {
-            for (int count : students.isEmpty() ? List.of(quick ? 100 : USUAL_STUDENTS) : students) {
+            for (int count : students.isEmpty() ? List.of(quick ? 100 : DEFAULT_STUDENTS) : students) {
                 var size = new Size(nodes, count, seats.orElse(Math.ceilDiv(count * 3, 4)));
                 Pace pace = quick ? Pace.QUICK : Pace.REAL;
                 new Comparison(
                                 size,
-                                sameRate ? pace.times((double) count / USUAL_STUDENTS) : pace,
+                                sameRate ? pace.times((double) count / DEFAULT_STUDENTS) : pace,
                                 roundsOption.orElse(quick ? 2 : 6),
                                 report)
                         .run(versions);

@@ -3,10 +3,10 @@ package dlsms.bench;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.bench.StudentPage.Outcome;
-import dlsms.bench.StudentPage.Wish;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.bench.StudentPage.SeatChoice;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.Tokens;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
@@ -78,7 +78,7 @@ final class MorningLibrary {
     }
 
     /** Returns the number of students who can get a seat. */
-    int seatsToGive() {
+    int assignableSeats() {
         return Math.min(
                 students.size(),
                 seatsByArea.values().stream().mapToInt(List::size).sum());
@@ -106,7 +106,7 @@ final class MorningLibrary {
      *
      * @param outcomes the outcome of each account's last tap
      */
-    List<String> problems(Wish wish, Map<Integer, Outcome> outcomes) {
+    List<String> problems(SeatChoice wish, Map<Integer, Outcome> outcomes) {
         String period = "start_time=" + wish.start() + "&end_time=" + wish.end() + "&";
         List<JsonObject> reservations = list(StudentPage.BRANCH_PATH + "/reservations?" + period, "reservations");
         List<JsonObject> entries = list(StudentPage.BRANCH_PATH + "/waitlist?", "entries").stream()
@@ -116,8 +116,9 @@ final class MorningLibrary {
                 .toList();
         var problems = new ArrayList<String>();
         int seats = countBy(reservations, "seat_id").size();
-        if (seats != seatsToGive() || seats != reservations.size()) {
-            problems.add("%d reservations for %d seats, not %d".formatted(reservations.size(), seats, seatsToGive()));
+        if (seats != assignableSeats() || seats != reservations.size()) {
+            problems.add(
+                    "%d reservations for %d seats, not %d".formatted(reservations.size(), seats, assignableSeats()));
         }
         Map<Integer, Long> seated = countBy(reservations, "user_id");
         Map<Integer, Long> waiting = countBy(entries, "user_id");

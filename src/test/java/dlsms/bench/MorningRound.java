@@ -2,7 +2,7 @@ package dlsms.bench;
 
 import dlsms.bench.MorningSite.Cpu;
 import dlsms.bench.StudentPage.Outcome;
-import dlsms.bench.StudentPage.Wish;
+import dlsms.bench.StudentPage.SeatChoice;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * students run on one event loop, while the caller's thread waits and measures.
  */
 final class MorningRound {
-    private static final Duration STAY = Duration.ofHours(4);
+    private static final Duration STAY_LENGTH = Duration.ofHours(4);
     private static final int TAP_AGAIN_MILLIS_MIN = 700;
     private static final int TAP_AGAIN_MILLIS_MAX = 1_300;
     private static final double MIB = 1 << 20;
@@ -75,7 +75,7 @@ final class MorningRound {
     record Result(Map<MorningFigure, Double> figures, Map<String, Integer> failures, FilesPage.Recording recording) {}
 
     private record Student(
-            int id, Wish wish, Phone phone, boolean hasFiles, int opensAfterMillis, int tapsAfterMillis) {}
+            int id, SeatChoice wish, Phone phone, boolean hasFiles, int opensAfterMillis, int tapsAfterMillis) {}
 
     MorningRound(MorningSite site, StudentPage page, Plan plan) {
         this.site = site;
@@ -99,7 +99,8 @@ final class MorningRound {
         var address = InetAddress.ofLiteral("127.1." + host / 250 + "." + (1 + host % 250));
         return new Student(
                 account.id(),
-                new Wish(area.getKey(), lastSeat, plan.start(), plan.start().plus(STAY)),
+                new SeatChoice(
+                        area.getKey(), lastSeat, plan.start(), plan.start().plus(STAY_LENGTH)),
                 new Phone(site.target(loop), address, account.token(), traffic, number == 0),
                 number * plan.firstVisitsPercent() % 100 >= plan.firstVisitsPercent(),
                 number == 0 ? 0 : random.nextInt(plan.pace().openingMillis()),
@@ -115,7 +116,7 @@ final class MorningRound {
         try {
             Cpu atStart = site.cpu();
             long startNanos = System.nanoTime();
-            forAll(student -> at(startNanos, student.opensAfterMillis(), due -> open(student, due)))
+            forAll(student -> scheduleAt(startNanos, student.opensAfterMillis(), due -> open(student, due)))
                     .join();
             List<byte[]> opening = rest();
 
@@ -128,7 +129,7 @@ final class MorningRound {
             var recording = new FilesPage.Recording(opening, rest());
 
             Map<MorningFigure, Double> figures = costs(atStart, atRelease, site.cpu());
-            figures.putAll(onLoop(this::experience));
+            figures.putAll(onLoop(this::studentFigures));
             return new Result(figures, onLoop(() -> new TreeMap<>(traffic.failures)), recording);
         } finally {
             loop.submit(() -> students.forEach(student -> student.phone().close()))
@@ -152,7 +153,8 @@ final class MorningRound {
     }
 
     // Passes on the time at which the action was due, so that a stalled generator doesn't hide any waiting.
-    private <T> CompletableFuture<T> at(long originNanos, long millis, Function<Long, CompletableFuture<T>> action) {
+    private <T> CompletableFuture<T> scheduleAt(
+            long originNanos, long millis, Function<Long, CompletableFuture<T>> action) {
         long dueNanos = originNanos + TimeUnit.MILLISECONDS.toNanos(millis);
         var due = new CompletableFuture<Long>();
         loop.schedule(() -> due.complete(dueNanos), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -172,7 +174,7 @@ final class MorningRound {
     }
 
     private CompletableFuture<Void> tap(Student student, long releaseNanos, long afterMillis) {
-        return at(releaseNanos, afterMillis, due -> page.tap(student.wish(), student.phone()))
+        return scheduleAt(releaseNanos, afterMillis, due -> page.tap(student.wish(), student.phone()))
                 .thenCompose(outcome -> {
                     double nowMillis = millisSince(releaseNanos);
                     outcomes.put(student.id(), outcome);
@@ -193,7 +195,7 @@ final class MorningRound {
             refusals += 1;
         } else if (outcome == Outcome.SEATED) {
             seatedAfterMillis.add(nowMillis);
-            if (2 * seatedAfterMillis.size() >= site.library().seatsToGive()) {
+            if (2 * seatedAfterMillis.size() >= site.library().assignableSeats()) {
                 halfSeated.complete(null);
             }
         }
@@ -218,9 +220,9 @@ final class MorningRound {
         return figures;
     }
 
-    private Map<MorningFigure, Double> experience() {
+    private Map<MorningFigure, Double> studentFigures() {
         var figures = new EnumMap<MorningFigure, Double>(MorningFigure.class);
-        int seats = site.library().seatsToGive();
+        int seats = site.library().assignableSeats();
         double left = Math.max(0, seats - seatedAfterMillis.size());
         figures.put(MorningFigure.ALL_SEATS_SECONDS, left > 0 ? Double.NaN : seatedAfterMillis.get(seats - 1) / 1e3);
         figures.put(MorningFigure.SEATS_LEFT, left);

@@ -2,7 +2,7 @@ package dlsms.bench;
 
 import dlsms.front.Nginx;
 import dlsms.integration.auth.Tokens;
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.TlsFolder;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
@@ -48,8 +48,9 @@ final class MorningSite implements AutoCloseable {
     MorningSite(Version version, Size size) throws IOException {
         this.version = version;
         Path folder = RealCluster.newFolder("morning-keys");
-        Path keys = Authority.in(folder, Instant.now()).issue("front", List.of("localhost"), Instant.now());
-        trust = Http2Link.trusting(keys.resolve(TlsFolder.CERTIFICATE));
+        Path keys = CertificateAuthority.openOrCreate(folder, Instant.now())
+                .issue("front", List.of("localhost"), Instant.now());
+        trust = Http2Link.clientSslContext(keys.resolve(TlsFolder.CERTIFICATE_FILE));
         String secret = UUID.randomUUID().toString();
         var options = new ArrayList<>(version.nodeOptions());
         options.addAll(List.of(
@@ -58,8 +59,8 @@ final class MorningSite implements AutoCloseable {
         // The students have other loopback addresses, which must not count as proxies.
         options.addAll(List.of("--trusted-proxies", "127.0.0.1"));
         cluster = RealCluster.prepare("morning", size.nodes(), options);
-        cluster.nodes().forEach(node -> cluster.exchange(node, version.home()));
-        cluster.started();
+        cluster.nodes().forEach(node -> cluster.switchVersion(node, version.home()));
+        cluster.startAll();
         try {
             var secrets = List.of(secret.getBytes(StandardCharsets.UTF_8));
             var tokens = new Tokens(() -> secrets, InstantSource.system());

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** The DL-SMS nodes under measurement: five that this class starts, or an existing cluster. Not thread-safe. */
-final class Nodes implements Contender {
+final class Nodes implements SystemUnderTest {
     static final Metadata.Key<String> AUTHORIZATION = ascii("authorization");
     static final Metadata.Key<String> CONSISTENCY = ascii("x-dlsms-consistency");
 
@@ -30,14 +30,14 @@ final class Nodes implements Contender {
 
     private static final int SIZE = 5;
     private static final int DEADLINE_SECONDS = 20;
-    private static final double MILLIS = 1e3;
-    private static final double NANOS = 1e9;
+    private static final double MILLIS_PER_SECOND = 1e3;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final String name;
     private final Connections connections;
-    private List<Endpoint> places;
+    private List<Endpoint> endpoints;
     private final String token;
-    private final Optional<RealCluster> own;
+    private final Optional<RealCluster> ownCluster;
     private Optional<Nginx> nginx = Optional.empty();
 
     /**
@@ -50,9 +50,9 @@ final class Nodes implements Contender {
             String name, Connections connections, List<Endpoint> places, String token, Optional<RealCluster> own) {
         this.name = name;
         this.connections = connections;
-        this.places = places;
+        this.endpoints = places;
         this.token = token;
-        this.own = own;
+        this.ownCluster = own;
     }
 
     /**
@@ -73,13 +73,13 @@ final class Nodes implements Contender {
     static Nodes start(Connections connections, List<String> options, PastVersion version) {
         var home = version.trainedHome();
         var cluster = RealCluster.prepare("bench", SIZE, options);
-        cluster.nodes().forEach(node -> cluster.exchange(node, home));
-        return of(NAME + " " + version.commit().substring(0, 7), connections, cluster.started());
+        cluster.nodes().forEach(node -> cluster.switchVersion(node, home));
+        return of(NAME + " " + version.commit().substring(0, 7), connections, cluster.startAll());
     }
 
     private static Nodes of(String name, Connections connections, RealCluster cluster) {
         try {
-            var places = cluster.nodes().stream().map(Nodes::place).toList();
+            var places = cluster.nodes().stream().map(Nodes::endpoint).toList();
             return new Nodes(name, connections, places, cluster.operatorToken(), Optional.of(cluster));
         } catch (RuntimeException e) {
             cluster.close();
@@ -87,7 +87,7 @@ final class Nodes implements Contender {
         }
     }
 
-    private static Endpoint place(RealNode node) {
+    private static Endpoint endpoint(RealNode node) {
         var http = node.outLines().stream()
                 .filter(line -> line.startsWith("READY"))
                 .map(line -> line.replaceFirst(".* http=([^ ]*).*", "$1"))
@@ -113,15 +113,15 @@ final class Nodes implements Contender {
     }
 
     @Override
-    public boolean compiles() {
+    public boolean usesJit() {
         return true;
     }
 
     /** Restarts all nodes that this class started, keeping their data, and waits for a leader. */
     void restart() {
-        RealCluster cluster = own.orElseThrow();
+        RealCluster cluster = ownCluster.orElseThrow();
         cluster.nodes().forEach(RealNode::terminate);
-        places = cluster.started().nodes().stream().map(Nodes::place).toList();
+        endpoints = cluster.startAll().nodes().stream().map(Nodes::endpoint).toList();
     }
 
     /**
@@ -133,15 +133,16 @@ final class Nodes implements Contender {
         if (niceness == 0) {
             return;
         }
-        places.forEach(place -> place.pid().ifPresent(pid -> ProcFs.renice(pid, niceness)));
+        endpoints.forEach(place -> place.pid().ifPresent(pid -> ProcFs.renice(pid, niceness)));
     }
 
     /** @param through "all", "leader", "follower", "nginx" (started in front of the nodes) or a proxy's HOST:PORT */
     Route route(String through, int atLeast) {
         return switch (through) {
-            case "all" -> connections.route(places.stream().map(Endpoint::grpc).toList(), atLeast);
-            case "leader" -> connections.route(List.of(some(status -> leads(status))), atLeast);
-            case "follower" -> connections.route(List.of(some(status -> !leads(status))), atLeast);
+            case "all" ->
+                connections.route(endpoints.stream().map(Endpoint::grpc).toList(), atLeast);
+            case "leader" -> connections.route(List.of(findAddress(status -> isLeader(status))), atLeast);
+            case "follower" -> connections.route(List.of(findAddress(status -> !isLeader(status))), atLeast);
             case "nginx" -> connections.route(List.of("127.0.0.1:" + nginx().grpcPort()), atLeast);
             default -> connections.route(List.of(through), atLeast);
         };
@@ -152,7 +153,7 @@ final class Nodes implements Contender {
             if (!Nginx.isThere()) {
                 throw new IllegalStateException("nginx is not installed");
             }
-            nginx = Optional.of(Nginx.start(places.stream()
+            nginx = Optional.of(Nginx.start(endpoints.stream()
                     .map(place -> new Nginx.Ports(
                             port(place.grpc()), port(place.http().orElseThrow())))
                     .toList()));
@@ -164,8 +165,8 @@ final class Nodes implements Contender {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
-    private String some(Predicate<GetStatusResponse> wanted) {
-        return places.stream()
+    private String findAddress(Predicate<GetStatusResponse> wanted) {
+        return endpoints.stream()
                 .filter(place -> wanted.test(status(place)))
                 .map(Endpoint::grpc)
                 .findFirst()
@@ -173,13 +174,13 @@ final class Nodes implements Contender {
     }
 
     /** The HTTP address and process id of the first node, and an operator token. */
-    record Door(InetSocketAddress http, long pid, String token) {}
+    record HttpTarget(InetSocketAddress http, long pid, String token) {}
 
-    Door first() {
-        String http = places.getFirst().http().orElseThrow();
-        return new Door(
+    HttpTarget first() {
+        String http = endpoints.getFirst().http().orElseThrow();
+        return new HttpTarget(
                 new InetSocketAddress("127.0.0.1", port(http)),
-                places.getFirst().pid().orElse(0),
+                endpoints.getFirst().pid().orElse(0),
                 token);
     }
 
@@ -205,7 +206,7 @@ final class Nodes implements Contender {
     @Override
     public List<Sample> samples() {
         var sent = Sockets.sentBytes();
-        return places.stream()
+        return endpoints.stream()
                 .map(place -> sample(
                         place,
                         place.pid().isPresent() ? sent.getOrDefault(place.pid().getAsLong(), Double.NaN) : Double.NaN))
@@ -217,7 +218,7 @@ final class Nodes implements Contender {
         return place.http()
                 .flatMap(MetricsPage::of)
                 .map(page -> sample(place, page, sentBytes))
-                .orElseGet(() -> askedSample(place, sentBytes));
+                .orElseGet(() -> sampleFromStatus(place, sentBytes));
     }
 
     private static Sample sample(Endpoint place, MetricsPage page, double sentBytes) {
@@ -226,7 +227,7 @@ final class Nodes implements Contender {
                 page.sum("dlsms_raft_leads") == 1,
                 place.pid().isPresent()
                         ? ProcFs.cpuSeconds(place.pid().getAsLong())
-                        : page.sum("process_cpu_time_ns_total") / NANOS,
+                        : page.sum("process_cpu_time_ns_total") / NANOS_PER_SECOND,
                 rssBytes(place),
                 sentBytes,
                 page.sum("dlsms_log_syncs_total"),
@@ -236,13 +237,13 @@ final class Nodes implements Contender {
     }
 
     // Samples a node through its public port. If it is overloaded, the sample has only the remaining figures.
-    private Sample askedSample(Endpoint place, double sentBytes) {
+    private Sample sampleFromStatus(Endpoint place, double sentBytes) {
         try {
             var status = status(place);
             return new Sample(
                     place.grpc(),
-                    leads(status),
-                    status.getCpuMillis() / MILLIS,
+                    isLeader(status),
+                    status.getCpuMillis() / MILLIS_PER_SECOND,
                     rssBytes(place),
                     sentBytes,
                     status.getSyncs(),
@@ -262,12 +263,12 @@ final class Nodes implements Contender {
         return place.pid().isPresent() ? ProcFs.threadSeconds(place.pid().getAsLong()) : new TreeMap<>();
     }
 
-    private static boolean leads(GetStatusResponse status) {
+    private static boolean isLeader(GetStatusResponse status) {
         return status.getNodeId().equals(status.getLeaderId());
     }
 
     private GetStatusResponse status(Endpoint place) {
-        return OperatorServiceGrpc.newBlockingStub(connections.aside(place.grpc()))
+        return OperatorServiceGrpc.newBlockingStub(connections.dedicatedChannel(place.grpc()))
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers(false)))
                 .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .getStatus(GetStatusRequest.getDefaultInstance());
@@ -276,6 +277,6 @@ final class Nodes implements Contender {
     @Override
     public void close() {
         nginx.ifPresent(Nginx::close);
-        own.ifPresent(RealCluster::close);
+        ownCluster.ifPresent(RealCluster::close);
     }
 }

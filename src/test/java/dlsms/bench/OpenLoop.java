@@ -12,11 +12,11 @@ final class OpenLoop implements Load {
     /** The maximum number of unanswered calls, which bounds this process's memory. */
     static final int OUTSTANDING_MAX = 20_000;
 
-    private static final long LAST_ANSWERS_SECONDS_MAX = 60;
-    private static final long LOOK_MILLIS = 10;
+    private static final long DRAIN_SECONDS_MAX = 60;
+    private static final long POLL_MILLIS = 10;
 
     // The minimum sleep. Waking up for each call would cost more CPU than the calls, which are batched anyway.
-    private static final long REST_NANOS_MIN = 200_000;
+    private static final long SLEEP_NANOS_MIN = 200_000;
 
     private final Workload workload;
     private final Schedule schedule;
@@ -55,7 +55,7 @@ final class OpenLoop implements Load {
             long due = schedule.dueNanos(number);
             long early = due - System.nanoTime();
             if (early > 0) {
-                LockSupport.parkNanos(Math.max(early, REST_NANOS_MIN));
+                LockSupport.parkNanos(Math.max(early, SLEEP_NANOS_MIN));
             } else if (mayStart()) {
                 workload.send(answer -> answered(answer, due));
                 number += 1;
@@ -66,7 +66,7 @@ final class OpenLoop implements Load {
 
     private boolean mayStart() {
         try {
-            return outstanding.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            return outstanding.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             stopping = true;
             return false;
@@ -94,7 +94,7 @@ final class OpenLoop implements Load {
         stopping = true;
         try {
             pacer.join();
-            if (!outstanding.tryAcquire(outstandingMax, LAST_ANSWERS_SECONDS_MAX, TimeUnit.SECONDS)) {
+            if (!outstanding.tryAcquire(outstandingMax, DRAIN_SECONDS_MAX, TimeUnit.SECONDS)) {
                 int missing = outstandingMax - outstanding.availablePermits();
                 throw new IllegalStateException(missing + " calls were never answered");
             }

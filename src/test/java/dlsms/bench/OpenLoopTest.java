@@ -15,7 +15,7 @@ class OpenLoopTest {
 
     /** A workload that can be written as a lambda. */
     private interface Sending {
-        void send(Reply reply);
+        void send(AnswerCallback reply);
     }
 
     private static Workload workload(Sending sending) {
@@ -26,7 +26,7 @@ class OpenLoopTest {
             }
 
             @Override
-            public void send(Reply reply) {
+            public void send(AnswerCallback reply) {
                 sending.send(reply);
             }
         };
@@ -54,7 +54,7 @@ class OpenLoopTest {
                     if (calls.getAndIncrement() == 0) {
                         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
                     }
-                    reply.answered(Answer.DONE);
+                    reply.onAnswer(Answer.DONE);
                 }),
                 1_000,
                 OpenLoop.OUTSTANDING_MAX)) {
@@ -68,7 +68,7 @@ class OpenLoopTest {
 
     @Test
     void throttledCallIsMeasuredFromItsScheduledTime() {
-        var waiting = new ConcurrentLinkedQueue<Reply>();
+        var waiting = new ConcurrentLinkedQueue<AnswerCallback>();
         var load = new OpenLoop(workload(waiting::add), 1_000, 3);
         await().atMost(SOON).until(() -> load.backlog() > 200);
 
@@ -84,7 +84,7 @@ class OpenLoopTest {
 
     @Test
     void unansweredCallsCountAsBacklog() {
-        var waiting = new ConcurrentLinkedQueue<Reply>();
+        var waiting = new ConcurrentLinkedQueue<AnswerCallback>();
         var load = new OpenLoop(workload(waiting::add), 1_000, OpenLoop.OUTSTANDING_MAX);
         await().atMost(SOON).until(() -> waiting.size() > 200);
 
@@ -95,11 +95,11 @@ class OpenLoopTest {
         answering.interrupt();
     }
 
-    private static void answer(ConcurrentLinkedQueue<Reply> waiting) {
+    private static void answer(ConcurrentLinkedQueue<AnswerCallback> waiting) {
         while (!Thread.interrupted()) {
             var reply = waiting.poll();
             if (reply != null) {
-                reply.answered(Answer.DONE);
+                reply.onAnswer(Answer.DONE);
             }
         }
     }
@@ -107,11 +107,11 @@ class OpenLoopTest {
     @Test
     void refusedCallsAreCountedByStatusWithoutALatency() {
         var refused = new Answer(Answer.Kind.REFUSED, "RESOURCE_EXHAUSTED", "Busy");
-        try (var load = new OpenLoop(workload(reply -> reply.answered(refused)), 10_000, 10)) {
+        try (var load = new OpenLoop(workload(reply -> reply.onAnswer(refused)), 10_000, 10)) {
             await().atMost(SOON).until(() -> load.meter().lastError().contains("Busy"));
             var reading = load.meter().read();
 
-            assertThat(reading.decided()).isZero();
+            assertThat(reading.definiteCount()).isZero();
             assertThat(reading.errors()).containsOnlyKeys("RESOURCE_EXHAUSTED");
         }
     }

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  * A PostgreSQL primary and its standbys on loopback. With standbys, a commit waits until two of them have flushed it.
  * Under root, the servers run as the user postgres. Not thread-safe.
  */
-final class Postgres implements Contender {
-    private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final boolean ROOT = System.getProperty("user.name").equals("root");
+final class Postgres implements SystemUnderTest {
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
     private static final String USER = "postgres";
 
     // Settings generous enough that neither memory nor checkpoints are the bottleneck.
@@ -76,7 +76,7 @@ final class Postgres implements Contender {
     }
 
     private void prepare() {
-        if (ROOT) {
+        if (IS_ROOT) {
             run("/bin/chown", List.of(USER, folder.toString()));
         }
         runAsUser(
@@ -127,13 +127,16 @@ final class Postgres implements Contender {
         Stream.concat(SETTINGS.stream(), more.stream()).forEach(each -> command.addAll(List.of("-c", each)));
         var process = Daemon.start(command, folder.resolve(server + ".log"));
         servers.add(new Server(server, port, process));
-        await(server + " answers").atMost(STARTS_WITHIN).pollInterval(POLL).until(() -> {
-            process.checkRuns();
-            return answers(port);
-        });
+        await(server + " answers")
+                .atMost(STARTUP_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> {
+                    process.checkRunning();
+                    return isResponding(port);
+                });
     }
 
-    private static boolean answers(int port) {
+    private static boolean isResponding(int port) {
         try (var connection = DriverManager.getConnection(url(port))) {
             return connection.isValid(1);
         } catch (SQLException e) {
@@ -146,10 +149,13 @@ final class Postgres implements Contender {
     }
 
     private void awaitStandbys(int standbys) {
-        await("all standbys stream").atMost(STARTS_WITHIN).pollInterval(POLL).until(() -> streaming() == standbys);
+        await("all standbys stream")
+                .atMost(STARTUP_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> streamingStandbys() == standbys);
     }
 
-    private long streaming() {
+    private long streamingStandbys() {
         try (var connection = connect();
                 var statement = connection.createStatement();
                 var rows =
@@ -169,7 +175,7 @@ final class Postgres implements Contender {
     // Builds the command line. setpriv execs its program, so the started process is the server itself.
     private List<String> command(String program, List<String> arguments) {
         var command = new ArrayList<String>();
-        if (ROOT) {
+        if (IS_ROOT) {
             command.addAll(List.of("/usr/bin/setpriv", "--reuid=" + USER, "--regid=" + USER, "--init-groups"));
         }
         command.add(programs.resolve(program).toString());
@@ -222,7 +228,7 @@ final class Postgres implements Contender {
                                     .filter(x -> x > 0)
                                     .sum(),
                             tree.stream()
-                                    .mapToDouble(ProcFs::shareBytes)
+                                    .mapToDouble(ProcFs::pssBytes)
                                     .filter(x -> x > 0)
                                     .sum(),
                             tree.stream()
@@ -240,6 +246,6 @@ final class Postgres implements Contender {
     @Override
     public void close() {
         servers.reversed().forEach(each -> each.process().close());
-        servers.forEach(each -> RealCluster.removeBelow(folder.resolve(each.name())));
+        servers.forEach(each -> RealCluster.deleteContents(folder.resolve(each.name())));
     }
 }

@@ -19,15 +19,15 @@ import java.util.concurrent.atomic.AtomicLong;
 final class PostgresClients implements AutoCloseable {
     private static final int CONNECTIONS = 64;
     private static final int SEATS = 1000;
-    private static final int ENDS_WITHIN_MILLIS = 10_000;
-    private static final String OVERLAPS = "23P01";
+    private static final int JOIN_TIMEOUT_MILLIS = 10_000;
+    private static final String EXCLUSION_VIOLATION = "23P01";
     private static final OffsetDateTime FIRST_HOUR = OffsetDateTime.of(2030, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
 
     private final BlockingQueue<Job> jobs = new LinkedBlockingQueue<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicLong slots = new AtomicLong();
 
-    private record Job(boolean writes, Reply reply) {}
+    private record Job(boolean writes, AnswerCallback reply) {}
 
     /** The prepared statements of one connection. */
     private record Statements(PreparedStatement reserve, PreparedStatement check) {
@@ -61,7 +61,7 @@ final class PostgresClients implements AutoCloseable {
             var statements = Statements.of(connection);
             while (!Thread.interrupted()) {
                 var job = jobs.take();
-                job.reply().answered(job.writes() ? reserve(statements.reserve()) : check(statements.check()));
+                job.reply().onAnswer(job.writes() ? reserve(statements.reserve()) : check(statements.check()));
             }
         } catch (InterruptedException e) {
             // The clients are being closed.
@@ -104,26 +104,26 @@ final class PostgresClients implements AutoCloseable {
     }
 
     private static Answer answer(SQLException e) {
-        return OVERLAPS.equals(e.getSQLState())
+        return EXCLUSION_VIOLATION.equals(e.getSQLState())
                 ? Answer.CONFLICT
                 : new Answer(Answer.Kind.FAILED, String.valueOf(e.getSQLState()), e.getMessage());
     }
 
     /** Returns a workload that reserves uncontended slots. */
     Workload reserve() {
-        return new Asking("reserve", true);
+        return new QueryWorkload("reserve", true);
     }
 
     /** Returns a workload that asks the primary whether a seat is free at a given hour. */
     Workload read() {
-        return new Asking("read", false);
+        return new QueryWorkload("read", false);
     }
 
-    private final class Asking implements Workload {
+    private final class QueryWorkload implements Workload {
         private final String name;
         private final boolean writes;
 
-        private Asking(String name, boolean writes) {
+        private QueryWorkload(String name, boolean writes) {
             this.name = name;
             this.writes = writes;
         }
@@ -134,7 +134,7 @@ final class PostgresClients implements AutoCloseable {
         }
 
         @Override
-        public void send(Reply reply) {
+        public void send(AnswerCallback reply) {
             jobs.add(new Job(writes, reply));
         }
     }
@@ -144,7 +144,7 @@ final class PostgresClients implements AutoCloseable {
         threads.forEach(Thread::interrupt);
         try {
             for (var each : threads) {
-                each.join(ENDS_WITHIN_MILLIS);
+                each.join(JOIN_TIMEOUT_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -18,8 +18,8 @@ final class ProcFs {
     private static final double KIB = 1024;
 
     // A field index in /proc/PID/stat, counted from the field after the program name, which may contain spaces.
-    private static final int USER_TICKS = 11;
-    private static final int NICENESS = 16;
+    private static final int USER_TICKS_FIELD = 11;
+    private static final int NICENESS_FIELD = 16;
     private static final int FIELDS = 4;
     private static final int THREAD_FIELDS = 2; // a thread has no children
 
@@ -58,7 +58,7 @@ final class ProcFs {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()
                     .waitFor(); // also fails if a thread has just exited
-            if (Integer.parseInt(fields(stat(pid))[NICENESS]) != niceness) {
+            if (Integer.parseInt(fields(stat(pid))[NICENESS_FIELD]) != niceness) {
                 throw new IllegalStateException("renice did not change process " + pid);
             }
         } catch (IOException e) {
@@ -103,7 +103,7 @@ final class ProcFs {
 
     private static double seconds(String stat, int fields) {
         return Stream.of(fields(stat))
-                        .skip(USER_TICKS)
+                        .skip(USER_TICKS_FIELD)
                         .limit(fields)
                         .mapToLong(Long::parseLong)
                         .sum()
@@ -120,7 +120,7 @@ final class ProcFs {
     }
 
     /** Returns the proportional set size, which divides shared memory among the processes that use it. */
-    static double shareBytes(long pid) {
+    static double pssBytes(long pid) {
         return kib(Path.of("/proc", Long.toString(pid), "smaps_rollup"), "Pss:");
     }
 

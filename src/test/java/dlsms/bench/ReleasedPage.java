@@ -33,7 +33,7 @@ final class ReleasedPage implements StudentPage {
     }
 
     @Override
-    public CompletableFuture<?> open(Wish wish, Network network) {
+    public CompletableFuture<?> open(SeatChoice wish, Network network) {
         return CompletableFuture.allOf(
                 network.watch(LIVE_PATH, () -> loadOwn(network)).thenCompose(seats -> loadPlace(wish, network)),
                 network.get("/v1/library", "/v1/sessions/current", "/v1/branches", BRANCH_PATH + "/areas"),
@@ -41,13 +41,13 @@ final class ReleasedPage implements StudentPage {
     }
 
     @Override
-    public CompletableFuture<Outcome> tap(Wish wish, Network network) {
+    public CompletableFuture<Outcome> tap(SeatChoice wish, Network network) {
         return propose(wish)
                 .map(seat -> reserve(seat, wish, network))
                 .orElse(CompletableFuture.completedFuture(Outcome.NOTHING_FREE));
     }
 
-    private Optional<Integer> propose(Wish wish) {
+    private Optional<Integer> propose(SeatChoice wish) {
         int own = areas.indexOf(wish.area());
         int last = wish.lastSeat();
         return IntStream.range(0, areas.size())
@@ -59,7 +59,7 @@ final class ReleasedPage implements StudentPage {
                         .min(Comparator.comparingInt(seat -> Math.abs(seat - last))));
     }
 
-    private static CompletableFuture<Outcome> reserve(int seat, Wish wish, Network network) {
+    private static CompletableFuture<Outcome> reserve(int seat, SeatChoice wish, Network network) {
         String body = "{\"seat_id\":" + seat + "," + wish.period() + "}";
         return network.send(Request.post("/v1/reservations", body)).thenCompose(response -> {
             if (response.status() == 200) {
@@ -70,7 +70,7 @@ final class ReleasedPage implements StudentPage {
         });
     }
 
-    private static CompletableFuture<Void> loadPlace(Wish wish, Network network) {
+    private static CompletableFuture<Void> loadPlace(SeatChoice wish, Network network) {
         return network.get(
                 BRANCH_PATH + "/openDays?day_count=14&area=" + wish.encodedArea(),
                 BRANCH_PATH + "/bookingRules?area=" + wish.encodedArea());

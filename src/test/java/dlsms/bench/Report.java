@@ -20,7 +20,7 @@ final class Report {
 
     private final String name;
     private final List<Series> series = new ArrayList<>();
-    private final Map<String, Object> more = new LinkedHashMap<>();
+    private final Map<String, Object> extraEntries = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
 
     /** @param spec the command line, which is recorded in the report along with the machine's load before the run */
@@ -40,7 +40,7 @@ final class Report {
         }
         // Other systems are not required to send a retry delay.
         if (mayRefuse(one) && !one.subject().system().equals(Nodes.NAME)) {
-            errors.remove(REFUSED + Answer.UNTOLD);
+            errors.remove(REFUSED + Answer.NO_RETRY_INFO_SUFFIX);
         }
         if (!errors.isEmpty()) {
             problem(one.subject().text() + " at " + one.step().text() + " had errors: " + errors);
@@ -49,7 +49,7 @@ final class Report {
 
     // Returns whether refusals are expected, as they are when a fixed rate exceeds the capacity.
     private static boolean mayRefuse(Series one) {
-        return one.step() instanceof Step.Rate;
+        return one.step() instanceof LoadLevel.Rate;
     }
 
     void problem(String text) {
@@ -58,7 +58,7 @@ final class Report {
 
     /** Adds a top-level entry to the JSON report. */
     void put(String key, Object value) {
-        more.put(key, value);
+        extraEntries.put(key, value);
     }
 
     List<Series> series() {
@@ -89,7 +89,7 @@ final class Report {
         json.put("at", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         json.put("cores", Runtime.getRuntime().availableProcessors());
         json.put("java", Runtime.version().toString());
-        json.putAll(more);
+        json.putAll(extraEntries);
         json.put("results", series.stream().map(Series::json).toList());
         json.put("problems", problems);
         return json;

@@ -8,7 +8,7 @@ final class Runner {
     private static final int STEADY_SLICES = 5;
     private static final double STEADY_TOLERANCE = 0.05;
     private static final long BURST_SECONDS_MAX = 300;
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final Times times;
 
@@ -19,7 +19,7 @@ final class Runner {
      */
     record Times(int warmupSecondsMin, int warmupSecondsMax, int settleSeconds, int windowSeconds, int windows) {
 
-        boolean isWarm(int second, Steadiness steadiness) {
+        boolean isWarm(int second, SteadyStateDetector steadiness) {
             return second >= warmupSecondsMax || second >= warmupSecondsMin && steadiness.isSteady();
         }
     }
@@ -33,17 +33,17 @@ final class Runner {
     }
 
     /** Returns a runner without a minimum warm-up time. */
-    Runner withoutLeastWarmUp() {
+    Runner withoutMinimumWarmUp() {
         return new Runner(
                 new Times(0, times.warmupSecondsMax(), times.settleSeconds(), times.windowSeconds(), times.windows()));
     }
 
     /** Runs until the throughput per second is steady or the warm-up times out. Returns whether it became steady. */
-    boolean warmUp(Workload workload, Step step) throws InterruptedException {
-        var steadiness = new Steadiness(STEADY_SLICES, STEADY_TOLERANCE);
+    boolean warmUp(Workload workload, LoadLevel step) throws InterruptedException {
+        var steadiness = new SteadyStateDetector(STEADY_SLICES, STEADY_TOLERANCE);
         int second = 0;
         while (!times.isWarm(second, steadiness)) {
-            room(workload);
+            prepare(workload);
             try (var load = step.start(workload)) {
                 // Skip the first slice, in which the queues are still empty.
                 skip(load);
@@ -58,7 +58,7 @@ final class Runner {
     }
 
     /** Prepares the workload and frees capacity, so that it can run for a while. Blocks. */
-    static void room(Workload workload) throws InterruptedException {
+    static void prepare(Workload workload) throws InterruptedException {
         workload.prepare();
         if (workload.isFull()) {
             workload.makeRoom();
@@ -73,12 +73,12 @@ final class Runner {
     private static double slice(Load load) throws InterruptedException {
         long begun = System.nanoTime();
         TimeUnit.SECONDS.sleep(1);
-        return load.meter().read().decided() * NANOS / (System.nanoTime() - begun);
+        return load.meter().read().definiteCount() * NANOS_PER_SECOND / (System.nanoTime() - begun);
     }
 
     /** Starts the load, lets it settle, measures one window and stops the load. */
-    Window window(Contender contender, Workload workload, Step step) throws InterruptedException {
-        room(workload);
+    Window window(SystemUnderTest contender, Workload workload, LoadLevel step) throws InterruptedException {
+        prepare(workload);
         try (var load = step.start(workload)) {
             TimeUnit.SECONDS.sleep(times.settleSeconds());
             long sampled = System.nanoTime();
@@ -88,18 +88,19 @@ final class Runner {
             var cpu = cpu();
             TimeUnit.SECONDS.sleep(times.windowSeconds());
             var reading = load.meter().read();
-            double seconds = (System.nanoTime() - begun) / NANOS;
-            double own = cpu().minus(cpu).toNanos() / NANOS;
+            double seconds = (System.nanoTime() - begun) / NANOS_PER_SECOND;
+            double own = cpu().minus(cpu).toNanos() / NANOS_PER_SECOND;
             long backlog = load.backlog();
             long sampledAgain = System.nanoTime();
             var used = Usage.between(before, contender.samples());
             // Sampling the servers takes time, so scale their usage down to the length of the window.
-            return new Window(seconds, reading, own, backlog, used.times(seconds * NANOS / (sampledAgain - sampled)));
+            return new Window(
+                    seconds, reading, own, backlog, used.times(seconds * NANOS_PER_SECOND / (sampledAgain - sampled)));
         }
     }
 
     /** Measures a load from its very first call. */
-    static Window fromFirstCall(Contender contender, Workload workload, Step step, int seconds)
+    static Window fromFirstCall(SystemUnderTest contender, Workload workload, LoadLevel step, int seconds)
             throws InterruptedException {
         var before = contender.samples();
         long begun = System.nanoTime();
@@ -107,21 +108,21 @@ final class Runner {
         try (var load = step.start(workload)) {
             TimeUnit.SECONDS.sleep(seconds);
             var reading = load.meter().read();
-            double took = (System.nanoTime() - begun) / NANOS;
-            double own = cpu().minus(cpu).toNanos() / NANOS;
+            double took = (System.nanoTime() - begun) / NANOS_PER_SECOND;
+            double own = cpu().minus(cpu).toNanos() / NANOS_PER_SECOND;
             return new Window(took, reading, own, load.backlog(), Usage.between(before, contender.samples()));
         }
     }
 
     /** Makes a fixed number of calls as fast as possible, and measures until the last answer. */
-    Window burst(Contender contender, Workload workload, int clients, long calls) throws InterruptedException {
+    Window burst(SystemUnderTest contender, Workload workload, int clients, long calls) throws InterruptedException {
         var before = contender.samples();
         long begun = System.nanoTime();
         var cpu = cpu();
         try (var load = new ClosedLoop(workload, clients, calls)) {
             load.awaitAll(BURST_SECONDS_MAX);
-            double seconds = (System.nanoTime() - begun) / NANOS;
-            double own = cpu().minus(cpu).toNanos() / NANOS;
+            double seconds = (System.nanoTime() - begun) / NANOS_PER_SECOND;
+            double own = cpu().minus(cpu).toNanos() / NANOS_PER_SECOND;
             return new Window(seconds, load.meter().read(), own, 0, Usage.between(before, contender.samples()));
         }
     }

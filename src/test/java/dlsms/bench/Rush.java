@@ -19,31 +19,31 @@ import java.util.function.IntConsumer;
  */
 final class Rush implements Workload, AutoCloseable {
 
-    private static final long LOOK_SECONDS_MAX = 120;
+    private static final long VERIFY_SECONDS_MAX = 120;
 
-    private final Desk desk;
-    private final List<WantedSlot> places;
+    private final ReservationTarget target;
+    private final List<WantedSlot> slots;
     private final int attemptsPerSlot;
     private final AtomicLong attempts = new AtomicLong();
     private final AtomicLong refusals = new AtomicLong();
-    private final ScheduledExecutorService pauses = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService retryScheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("refused").factory());
 
     /** The system in which the slots are reserved. */
-    interface Desk {
+    interface ReservationTarget {
         /** @param made called with the reservation's id, before {@code reply} */
-        void reserve(Hour hour, IntConsumer made, Reply reply);
+        void reserve(Hour hour, IntConsumer made, AnswerCallback reply);
 
         /** @param found called with the reservation that has this id, before {@code reply} */
-        void look(int reservation, Consumer<ReservationDetail> found, Reply reply);
+        void getReservation(int reservation, Consumer<ReservationDetail> found, AnswerCallback reply);
     }
 
     private record WantedSlot(Hour hour, ConcurrentLinkedQueue<Integer> winners) {}
 
     /** @param hours the distinct slots to compete for */
-    Rush(Desk desk, List<Hour> hours, int attemptsPerSlot) {
-        this.desk = desk;
-        this.places = hours.stream()
+    Rush(ReservationTarget desk, List<Hour> hours, int attemptsPerSlot) {
+        this.target = desk;
+        this.slots = hours.stream()
                 .map(hour -> new WantedSlot(hour, new ConcurrentLinkedQueue<>()))
                 .toList();
         this.attemptsPerSlot = attemptsPerSlot;
@@ -55,8 +55,8 @@ final class Rush implements Workload, AutoCloseable {
     }
 
     /** Returns the total number of attempts over all slots. */
-    long attemptsInAll() {
-        return (long) places.size() * attemptsPerSlot;
+    long totalAttempts() {
+        return (long) slots.size() * attemptsPerSlot;
     }
 
     /** Returns the number of overload refusals. */
@@ -66,47 +66,47 @@ final class Rush implements Workload, AutoCloseable {
 
     // Sends the next attempt. Attempts at the same slot are consecutive, so that they collide.
     @Override
-    public void send(Reply reply) {
-        attempt(places.get((int) (attempts.getAndIncrement() / attemptsPerSlot % places.size())), reply);
+    public void send(AnswerCallback reply) {
+        attempt(slots.get((int) (attempts.getAndIncrement() / attemptsPerSlot % slots.size())), reply);
     }
 
-    private void attempt(WantedSlot place, Reply reply) {
-        desk.reserve(place.hour(), place.winners()::add, reply.instead(answer -> {
+    private void attempt(WantedSlot place, AnswerCallback reply) {
+        target.reserve(place.hour(), place.winners()::add, reply.withHandler(answer -> {
             if (answer.kind() == Answer.Kind.REFUSED && answer.retryMillis() > 0) {
                 refusals.incrementAndGet();
-                pauses.schedule(() -> attempt(place, reply), answer.pauseMicros(), TimeUnit.MICROSECONDS);
+                retryScheduler.schedule(() -> attempt(place, reply), answer.backoffMicros(), TimeUnit.MICROSECONDS);
             } else {
-                reply.answered(answer);
+                reply.onAnswer(answer);
             }
         }));
     }
 
     /** Returns the ids of the reservations that were made. */
-    List<Integer> made() {
-        return places.stream().flatMap(place -> place.winners().stream()).toList();
+    List<Integer> reservationIds() {
+        return slots.stream().flatMap(place -> place.winners().stream()).toList();
     }
 
     /** Checks, after all attempts, that each slot was reserved once and by its winner. Returns the problems found. */
     List<String> problems() throws InterruptedException {
         var problems = new ConcurrentLinkedQueue<String>();
-        var open = new CountDownLatch(places.size());
-        for (var place : places) {
+        var open = new CountDownLatch(slots.size());
+        for (var place : slots) {
             if (place.winners().size() == 1) {
-                look(place, problems, open);
+                verify(place, problems, open);
             } else {
                 problems.add(place.hour() + " was given " + place.winners().size() + " times");
                 open.countDown();
             }
         }
-        if (!open.await(LOOK_SECONDS_MAX, TimeUnit.SECONDS)) {
+        if (!open.await(VERIFY_SECONDS_MAX, TimeUnit.SECONDS)) {
             problems.add(open.getCount() + " reservations could not be looked at");
         }
         return new ArrayList<>(problems);
     }
 
-    private void look(WantedSlot place, ConcurrentLinkedQueue<String> problems, CountDownLatch open) {
+    private void verify(WantedSlot place, ConcurrentLinkedQueue<String> problems, CountDownLatch open) {
         int id = place.winners().element();
-        desk.look(
+        target.getReservation(
                 id,
                 held -> {
                     if (held.getSeatId() != place.hour().seatId()
@@ -115,7 +115,7 @@ final class Rush implements Workload, AutoCloseable {
                     }
                 },
                 answer -> {
-                    if (!answer.decides()) {
+                    if (!answer.isDefinite()) {
                         problems.add("reservation " + id + ": " + answer);
                     }
                     open.countDown();
@@ -124,6 +124,6 @@ final class Rush implements Workload, AutoCloseable {
 
     @Override
     public void close() {
-        pauses.shutdownNow();
+        retryScheduler.shutdownNow();
     }
 }

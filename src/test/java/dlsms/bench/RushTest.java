@@ -37,7 +37,7 @@ class RushTest {
     }
 
     /** Gives each slot to the first caller, unless the test injects a fault. */
-    private final class FakeDesk implements Rush.Desk {
+    private final class FakeDesk implements Rush.ReservationTarget {
         private final ConcurrentHashMap<Hour, Integer> taken = new ConcurrentHashMap<>();
         private final ConcurrentHashMap<Integer, Hour> held = new ConcurrentHashMap<>();
         private final AtomicInteger asked = new AtomicInteger();
@@ -46,11 +46,11 @@ class RushTest {
         private volatile boolean forgets;
 
         @Override
-        public void reserve(Hour hour, IntConsumer made, Reply reply) {
+        public void reserve(Hour hour, IntConsumer made, AnswerCallback reply) {
             int number = asked.incrementAndGet();
             threads.execute(() -> {
                 if (number % 7 == 0) {
-                    reply.answered(new Answer(Answer.Kind.REFUSED, "RESOURCE_EXHAUSTED", "Busy", 1));
+                    reply.onAnswer(new Answer(Answer.Kind.REFUSED, "RESOURCE_EXHAUSTED", "Busy", 1));
                     return;
                 }
                 int id = ids.incrementAndGet();
@@ -58,15 +58,15 @@ class RushTest {
                 if (first || givesTwice) {
                     held.put(id, forgets ? hours.getFirst() : hour);
                     made.accept(id);
-                    reply.answered(Answer.DONE);
+                    reply.onAnswer(Answer.DONE);
                 } else {
-                    reply.answered(Answer.CONFLICT);
+                    reply.onAnswer(Answer.CONFLICT);
                 }
             });
         }
 
         @Override
-        public void look(int reservation, Consumer<ReservationDetail> found, Reply reply) {
+        public void getReservation(int reservation, Consumer<ReservationDetail> found, AnswerCallback reply) {
             var hour = held.get(reservation);
             threads.execute(() -> {
                 found.accept(ReservationDetail.newBuilder()
@@ -74,13 +74,13 @@ class RushTest {
                         .setSeatId(hour.seatId())
                         .setStartTime(hour.start())
                         .build());
-                reply.answered(Answer.DONE);
+                reply.onAnswer(Answer.DONE);
             });
         }
     }
 
     private Meter.Reading run(Rush rush) throws InterruptedException {
-        try (var load = new ClosedLoop(rush, 20, rush.attemptsInAll())) {
+        try (var load = new ClosedLoop(rush, 20, rush.totalAttempts())) {
             load.awaitAll(60);
             return load.meter().read();
         }
@@ -91,11 +91,11 @@ class RushTest {
         try (var rush = new Rush(new FakeDesk(), hours, ATTEMPTS)) {
             var reading = run(rush);
 
-            assertThat(reading.decided()).isEqualTo(SLOTS * ATTEMPTS);
+            assertThat(reading.definiteCount()).isEqualTo(SLOTS * ATTEMPTS);
             assertThat(reading.conflicts()).isEqualTo(SLOTS * (ATTEMPTS - 1));
             assertThat(reading.errors()).isEmpty();
             assertThat(rush.refusals()).isPositive();
-            assertThat(rush.made()).hasSize(SLOTS).doesNotHaveDuplicates();
+            assertThat(rush.reservationIds()).hasSize(SLOTS).doesNotHaveDuplicates();
             assertThat(rush.problems()).isEmpty();
         }
     }

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 /**
  * The resources that one server process has used since its start. NaN means unknown.
  *
- * @param leads whether the server is the leader or primary
+ * @param isLeader whether the server is the leader or primary
  * @param rssBytes the current resident memory
  * @param sentBytes the bytes sent over the currently open connections
  * @param syncs the number of synced log writes
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 record Sample(
         String node,
-        boolean leads,
+        boolean isLeader,
         double cpuSeconds,
         double rssBytes,
         double sentBytes,

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  *
  * @param steady whether the throughput was steady before the measurement
  */
-record Series(Subject subject, Step step, boolean steady, List<Window> windows) {
+record Series(Subject subject, LoadLevel step, boolean steady, List<Window> windows) {
 
     /**
      * The system and workload that were measured.
@@ -56,8 +56,8 @@ record Series(Subject subject, Step step, boolean steady, List<Window> windows) 
         json.put("workload", subject.workload());
         json.put("through", subject.through());
         switch (step) {
-            case Step.Clients(int number) -> json.put("clients", number);
-            case Step.Rate(double perSecond) -> json.put("rate", perSecond);
+            case LoadLevel.Clients(int number) -> json.put("clients", number);
+            case LoadLevel.Rate(double perSecond) -> json.put("rate", perSecond);
         }
         json.put("steady", steady);
         var medians = new LinkedHashMap<String, Object>();
@@ -78,8 +78,8 @@ record Series(Subject subject, Step step, boolean steady, List<Window> windows) 
         var medians = new TreeMap<String, Double>();
         for (var group : groups) {
             double median = Figure.median(windows.stream()
-                    .mapToDouble(
-                            each -> 1e6 * each.each(each.usage().threadSeconds().getOrDefault(group, 0.0)))
+                    .mapToDouble(each ->
+                            1e6 * each.perCall(each.usage().threadSeconds().getOrDefault(group, 0.0)))
                     .toArray());
             if (median > 0) {
                 medians.put(group, median);

@@ -18,16 +18,16 @@ interface StudentPage {
     String LIVE_PATH = BRANCH_PATH + "/live?after_index=0";
 
     /** Completes when the first view has its data. */
-    CompletableFuture<?> open(Wish wish, Network network);
+    CompletableFuture<?> open(SeatChoice wish, Network network);
 
     /** Taps the main button once. Completes when the page shows the outcome. */
-    CompletableFuture<Outcome> tap(Wish wish, Network network);
+    CompletableFuture<Outcome> tap(SeatChoice wish, Network network);
 
     /** Receives the data of each event of one student's live stream, which represents all of them. */
     default void onEvent(String data) {}
 
     /** @param lastSeat the seat that the student had last, or 0 for a new student */
-    record Wish(String area, int lastSeat, Instant start, Instant end) {
+    record SeatChoice(String area, int lastSeat, Instant start, Instant end) {
         String encodedArea() {
             return area.replace(" ", "%20");
         }

@@ -63,14 +63,14 @@ final class Students implements Workload {
             .build();
 
     private final String name;
-    private final Library.Slots slots;
+    private final BenchLibrary.Slots slots;
     private final Route route;
     private final Runnable setRules;
     private final List<Person> people;
     private final AtomicLong turns = new AtomicLong();
 
     /** @param accounts the students' accounts, with their tokens */
-    Students(String name, Library.Slots slots, Route route, List<RegisterResponse> accounts, Runnable setRules) {
+    Students(String name, BenchLibrary.Slots slots, Route route, List<RegisterResponse> accounts, Runnable setRules) {
         this.setRules = setRules;
         this.name = name;
         this.slots = slots;
@@ -103,7 +103,7 @@ final class Students implements Workload {
     }
 
     @Override
-    public void send(Reply reply) {
+    public void send(AnswerCallback reply) {
         Person person = people.get((int) (turns.getAndIncrement() % people.size()));
         Integer oldest = person.held().size() >= HELD_MAX ? person.held().poll() : null;
         if (oldest != null) {

@@ -80,10 +80,10 @@ public final class TenYears implements Callable<Integer> {
         long begin = System.nanoTime();
         LocalDate monday = LocalDate.now(ZoneOffset.UTC).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
         out.println(YearFigures.HEADING);
-        try (var fed = new FedMachine(data)) {
+        try (var fed = new StandaloneMachine(data)) {
             var university = new University(fed, scale, monday.atStartOfDay().toInstant(ZoneOffset.UTC));
             for (int year = 1; year <= years; year++) {
-                university.year();
+                university.simulateYear();
                 if (year == years || measured.contains(year)) {
                     figures.add(YearFigures.measure(year, university, fed, data, year == years));
                     out.println(figures.getLast().row());

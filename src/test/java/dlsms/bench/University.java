@@ -1,26 +1,26 @@
 package dlsms.bench;
 
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.AccountReview;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.OldNamesSearch;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.AccountReview;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.ExpiredDataSearch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /** Generates years of a university library's timestamped commands, as described in docs/contributing/benchmarks.md. */
 final class University {
 
-    static final int STUDENTS_A_YEAR = 20_000;
+    static final int STUDENTS_PER_YEAR = 20_000;
     static final int SEATS = 4_000;
     static final int KEEP_NAMES_DAYS = 90;
     static final int UNUSED_MONTHS = 12;
@@ -51,14 +51,14 @@ final class University {
     private static final int SIGN_IN_DAYS = 31;
     private static final int NOTICE_DAYS = 30;
     private static final List<Integer> START_HOURS = List.of(8, 12, 16);
-    private static final Duration STAY = Duration.ofHours(4);
+    private static final Duration STAY_LENGTH = Duration.ofHours(4);
 
-    private final FedMachine fed;
+    private final StandaloneMachine machine;
     private final double scale;
     private final int seats;
-    private final Random dice = new Random(1);
+    private final Random random = new Random(1);
     private final List<Student> students = new ArrayList<>();
-    private OldNamesSearch search;
+    private ExpiredDataSearch search;
     private Instant midnight;
     private int term;
     private int days;
@@ -68,22 +68,23 @@ final class University {
     /** @param leavesAt the number of the first term without the student */
     private record Student(UserId id, int leavesAt) {}
 
-    University(FedMachine fed, double scale, Instant firstMidnight) {
-        this.fed = fed;
+    University(StandaloneMachine fed, double scale, Instant firstMidnight) {
+        this.machine = fed;
         this.scale = scale;
         this.seats = scaled(SEATS);
         this.midnight = firstMidnight;
         byte[] secret = new byte[32];
-        dice.nextBytes(secret);
-        fed.must(midnight, new SeatCommand.InitializeCluster(new Cluster("00000000000000aa", secret)));
-        fed.must(midnight, new SeatCommand.RaiseLevel(Level.NEWEST, fed.entries()));
-        fed.must(midnight, new NamesCommand.KeepNames(KEEP_NAMES_DAYS));
-        fed.must(midnight, new AccountCommand.SetUnusedMonths(UNUSED_MONTHS));
+        random.nextBytes(secret);
+        fed.applyOrFail(midnight, new LibraryCommand.InitializeCluster(new Cluster("00000000000000aa", secret)));
+        fed.applyOrFail(midnight, new LibraryCommand.RaiseLevel(Level.NEWEST, fed.entries()));
+        fed.applyOrFail(midnight, new NameRetentionCommand.KeepNames(KEEP_NAMES_DAYS));
+        fed.applyOrFail(midnight, new AccountCommand.SetUnusedMonths(UNUSED_MONTHS));
         var rules = Map.of(BookingRule.NO_SHOWS_MAX, 3, BookingRule.WEEK_MINUTES_MAX, 2_400);
-        fed.must(midnight, new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+        fed.applyOrFail(midnight, new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
         for (int seat = 0; seat < seats; seat++) {
             String branch = "Library " + seat / BRANCH_SEATS;
-            fed.must(midnight, new SeatCommand.AddSeat(branch, "Hall " + seat / AREA_SEATS, true, false, false));
+            fed.applyOrFail(
+                    midnight, new LibraryCommand.AddSeat(branch, "Hall " + seat / AREA_SEATS, true, false, false));
         }
     }
 
@@ -96,7 +97,7 @@ final class University {
         return enrolled;
     }
 
-    int studying() {
+    int currentStudents() {
         return students.size();
     }
 
@@ -105,11 +106,11 @@ final class University {
     }
 
     /** Simulates a winter term and a summer term. */
-    void year() {
-        search = new OldNamesSearch(fed.machine());
-        int winter = scaled(STUDENTS_A_YEAR * 3 / 4);
+    void simulateYear() {
+        search = new ExpiredDataSearch(machine.machine());
+        int winter = scaled(STUDENTS_PER_YEAR * 3 / 4);
         term(winter);
-        term(scaled(STUDENTS_A_YEAR) - winter);
+        term(scaled(STUDENTS_PER_YEAR) - winter);
         search = null; // Release the state machine before the heap is measured.
     }
 
@@ -118,9 +119,9 @@ final class University {
         enrol(beginners);
         for (int week = 0; week < TERM_WEEKS; week++) {
             for (int weekday = 0; weekday < 7; weekday++) {
-                day((week < LECTURE_WEEKS ? 0.6 : 0.2) * (weekday < 5 ? 1 : 0.5));
+                simulateDay((week < LECTURE_WEEKS ? 0.6 : 0.2) * (weekday < 5 ? 1 : 0.5));
             }
-            upkeep();
+            runMaintenance();
         }
         term += 1;
     }
@@ -128,16 +129,16 @@ final class University {
     /** Ends the accounts of students who have left. Staff miss a tenth of them, which later expire as unused. */
     private void leave() {
         Stream<UserId> listed = students.stream()
-                .filter(student -> student.leavesAt() == term && dice.nextInt(10) > 0)
+                .filter(student -> student.leavesAt() == term && random.nextInt(10) > 0)
                 .map(Student::id);
-        inPieces(listed, users -> new AccountCommand.EndAccounts(users, NOTICE_DAYS));
+        applyInBatches(listed, users -> new AccountCommand.EndAccounts(users, NOTICE_DAYS));
         students.removeIf(student -> student.leavesAt() == term);
     }
 
-    private void inPieces(Stream<UserId> users, Function<List<UserId>, SeatCommand> command) {
+    private void applyInBatches(Stream<UserId> users, Function<List<UserId>, LibraryCommand> command) {
         users.gather(Gatherers.windowFixed(AccountCommand.ACCOUNTS_MAX))
                 .toList()
-                .forEach(piece -> fed.must(midnight, command.apply(piece)));
+                .forEach(piece -> machine.applyOrFail(midnight, command.apply(piece)));
     }
 
     private void enrol(int beginners) {
@@ -145,28 +146,28 @@ final class University {
         IntStream.range(enrolled, enrolled + beginners)
                 .mapToObj(this::row)
                 .gather(Gatherers.windowFixed(IMPORT_ROWS))
-                .forEach(rows -> fed.must(midnight, new SeatCommand.ImportUsers(rows, NOTICE_DAYS)));
+                .forEach(rows -> machine.applyOrFail(midnight, new LibraryCommand.ImportUsers(rows, NOTICE_DAYS)));
         enrolled += beginners;
         IntStream.rangeClosed(before + 1, before + beginners)
-                .forEach(number -> students.add(new Student(new UserId(number), term + 6 + dice.nextInt(5))));
+                .forEach(number -> students.add(new Student(new UserId(number), term + 6 + random.nextInt(5))));
     }
 
-    private SeatCommand.UserRow row(int number) {
-        String name = Long.toString(dice.nextLong(1L << 32), 36) + " " + Long.toString(dice.nextLong(1L << 42), 36);
-        UserChange person = UserChange.described(Optional.of(name), Optional.empty(), Optional.empty())
+    private LibraryCommand.UserRow row(int number) {
+        String name = Long.toString(random.nextLong(1L << 32), 36) + " " + Long.toString(random.nextLong(1L << 42), 36);
+        UserChange person = UserChange.ofBasicFields(Optional.of(name), Optional.empty(), Optional.empty())
                 .with(ProfileField.CARD, Optional.of(Long.toString(4_000_000_000L + number * 7L)))
                 .with(ProfileField.EMAIL, Optional.of(name.replace(' ', '.') + "@uni.example"));
-        return new SeatCommand.UserRow("S" + (1_000_000 + number), person, "");
+        return new LibraryCommand.UserRow("S" + (1_000_000 + number), person, "");
     }
 
     /** @param share the share of the seats that is reserved in each part of the day */
-    private void day(double share) {
+    private void simulateDay(double share) {
         var review = new AccountReview(state(), midnight);
         Stream<UserId> signedIn = IntStream.iterate(
                         days % SIGN_IN_DAYS, at -> at < students.size(), at -> at + SIGN_IN_DAYS)
                 .mapToObj(at -> students.get(at).id())
-                .filter(id -> review.isUseNew(state().user(id).orElseThrow()));
-        inPieces(signedIn, AccountCommand.NoteUse::new);
+                .filter(id -> review.shouldRecordUse(state().user(id).orElseThrow()));
+        applyInBatches(signedIn, AccountCommand.NoteUse::new);
         List<List<Reservation>> parts = START_HOURS.stream()
                 .map(hour -> reserve(midnight.plus(Duration.ofHours(hour)), share))
                 .toList();
@@ -178,21 +179,21 @@ final class University {
 
     /** Makes reservations. A few students are suspended and refused; one in a hundred joins a waitlist. */
     private List<Reservation> reserve(Instant start, double share) {
-        var slot = new Slot(start, start.plus(STAY));
+        var slot = new Slot(start, start.plus(STAY_LENGTH));
         List<Request> requests = new ArrayList<>();
         for (int number = 1; number <= seats; number++) {
             var seat = new SeatId(number);
-            if (dice.nextDouble() < share) {
-                UserId user = anybody();
-                requests.add(by(user, new SeatCommand.Reserve(user, seat, slot)));
-                if (dice.nextInt(100) == 0) {
-                    UserId late = anybody();
+            if (random.nextDouble() < share) {
+                UserId user = randomStudent();
+                requests.add(by(user, new LibraryCommand.Reserve(user, seat, slot)));
+                if (random.nextInt(100) == 0) {
+                    UserId late = randomStudent();
                     requests.add(
-                            by(late, new SeatCommand.JoinWaitlist(late, Optional.of(seat), "", Optional.of(start))));
+                            by(late, new LibraryCommand.JoinWaitlist(late, Optional.of(seat), "", Optional.of(start))));
                 }
             }
         }
-        List<Reservation> made = fed.apply(midnight, requests).stream()
+        List<Reservation> made = machine.apply(midnight, requests).stream()
                 .flatMap(outcome ->
                         outcome instanceof Outcome.Reserved(Reservation one) ? Stream.of(one) : Stream.empty())
                 .toList();
@@ -200,13 +201,13 @@ final class University {
         return made;
     }
 
-    private UserId anybody() {
-        return students.get(dice.nextInt(students.size())).id();
+    private UserId randomStudent() {
+        return students.get(random.nextInt(students.size())).id();
     }
 
     /** Creates a request with a request id, as the web pages do for each write. */
-    private Request by(UserId user, SeatCommand command) {
-        String id = new UUID(dice.nextLong(), dice.nextLong()).toString();
+    private Request by(UserId user, LibraryCommand command) {
+        String id = new UUID(random.nextLong(), random.nextLong()).toString();
         return new Request(
                 id,
                 new Actor(user, Role.STUDENT, state().user(user).orElseThrow().name()),
@@ -219,33 +220,36 @@ final class University {
         tick(start);
         List<Request> requests = new ArrayList<>();
         for (Reservation each : part) {
-            int chance = dice.nextInt(10);
+            int chance = random.nextInt(10);
             if (chance > 0) {
                 requests.add(by(
                         each.user(),
-                        chance == 1 ? new SeatCommand.Cancel(each.id()) : new SeatCommand.CheckIn(each.id())));
+                        chance == 1 ? new LibraryCommand.Cancel(each.id()) : new LibraryCommand.CheckIn(each.id())));
             }
         }
-        fed.apply(start, requests);
+        machine.apply(start, requests);
         tick(start.plus(Duration.ofMinutes(15)));
     }
 
     private void tick(Instant now) {
-        while (fed.machine().nextDue().filter(due -> !due.isAfter(now)).isPresent()) {
-            fed.must(now, new SeatCommand.Tick());
+        while (machine.machine().nextDue().filter(due -> !due.isAfter(now)).isPresent()) {
+            machine.applyOrFail(now, new LibraryCommand.Tick());
         }
     }
 
     /** Proposes the same maintenance commands as a leader, but only once a week. */
-    private void upkeep() {
+    private void runMaintenance() {
         var review = new AccountReview(state(), midnight);
-        inPieces(state().users().stream().filter(review::isDue).map(User::id), AccountCommand.ReviewAccounts::new);
+        applyInBatches(
+                state().users().stream().filter(review::isDue).map(User::id), AccountCommand.ReviewAccounts::new);
         search.run(
-                OldNamesSearch.Moment.of(state(), midnight).orElseThrow(), List.of(), drop -> fed.must(midnight, drop));
-        fed.writeLog();
+                ExpiredDataSearch.SearchInput.of(state(), midnight).orElseThrow(),
+                List.of(),
+                drop -> machine.applyOrFail(midnight, drop));
+        machine.writeLog();
     }
 
-    private SeatState state() {
-        return fed.machine().state();
+    private LibraryState state() {
+        return machine.machine().state();
     }
 }

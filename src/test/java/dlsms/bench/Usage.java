@@ -24,12 +24,12 @@ record Usage(
 
     static Usage between(List<Sample> before, List<Sample> after) {
         return new Usage(
-                grown(before, after, Sample::cpuSeconds),
+                increase(before, after, Sample::cpuSeconds),
                 leaderCpu(before, after),
-                grown(before, after, Sample::syncs),
-                grown(before, after, Sample::entries),
-                grown(before, after, Sample::sentBytes),
-                grown(before, after, Sample::gcSeconds),
+                increase(before, after, Sample::syncs),
+                increase(before, after, Sample::entries),
+                increase(before, after, Sample::sentBytes),
+                increase(before, after, Sample::gcSeconds),
                 after.stream().mapToDouble(Sample::rssBytes).max().orElse(Double.NaN),
                 threads(before, after));
     }
@@ -66,7 +66,7 @@ record Usage(
         return grown;
     }
 
-    private static double grown(List<Sample> before, List<Sample> after, ToDoubleFunction<Sample> what) {
+    private static double increase(List<Sample> before, List<Sample> after, ToDoubleFunction<Sample> what) {
         double grown = sum(after, what) - sum(before, what);
         // A counter drops if its server restarts or a connection closes; the difference is then unknown.
         return grown < 0 ? Double.NaN : grown;
@@ -83,7 +83,7 @@ record Usage(
 
     private static double leaderCpu(List<Sample> before, List<Sample> after) {
         for (int i = 0; i < after.size(); i++) {
-            if (after.get(i).leads() && before.get(i).leads()) {
+            if (after.get(i).isLeader() && before.get(i).isLeader()) {
                 return after.get(i).cpuSeconds() - before.get(i).cpuSeconds();
             }
         }

@@ -32,76 +32,76 @@ import picocli.CommandLine.Option;
 /** Clients on one node that watch the live seat events of the branch under load. Not thread-safe. */
 final class Watchers {
 
-    private static final int OPENED_AT_A_TIME = 250;
+    private static final int CONCURRENT_OPENS_MAX = 250;
     private static final long PROBE_MILLIS = 100;
-    private static final long KNOWN_SECONDS_MAX = 30;
-    private static final double MILLIS = 1e3;
+    private static final long DELIVERY_SECONDS_MAX = 30;
+    private static final double MICROS_PER_MILLI = 1e3;
 
     @Option(names = "--beside-watchers", description = "meanwhile so many callers watch the branch live, at one node")
     private int count;
 
-    String text() {
+    String nameSuffix() {
         return count == 0 ? "" : " + watchers " + count;
     }
 
     /** Starts the watchers and waits until each has received the initial seats. */
-    Optional<Crowd> begin(Library library, Nodes nodes) throws InterruptedException {
-        return count == 0 ? Optional.empty() : Optional.of(new Crowd(library, nodes.first(), count));
+    Optional<RunningWatchers> start(BenchLibrary library, Nodes nodes) throws InterruptedException {
+        return count == 0 ? Optional.empty() : Optional.of(new RunningWatchers(library, nodes.first(), count));
     }
 
     /** The running watchers. */
-    static final class Crowd implements AutoCloseable {
+    static final class RunningWatchers implements AutoCloseable {
 
-        private final Library library;
-        private final Nodes.Door door;
+        private final BenchLibrary library;
+        private final Nodes.HttpTarget target;
         private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
         private final HttpClient client = HttpClient.newHttpClient();
         private final Histogram micros = new ConcurrentHistogram(3);
         private final LongAdder events = new LongAdder();
         private final LongAdder lost = new LongAdder();
         private final int count;
-        private final double bytesPerStream;
+        private final double kibPerStream;
 
         // Confined to the event loop thread, like the next field.
-        private final long[] last;
+        private final long[] lastEventIds;
         private final LiveStream.LastEvent lastEvent = new LiveStream.LastEvent();
         private final TreeMap<Long, Probe> probes = new TreeMap<>();
 
-        private volatile boolean measures;
+        private volatile boolean isMeasuring;
         private final Thread prober;
 
         /** A seat change that some watchers have not yet received. */
         private final class Probe {
             private final long sentNanos;
-            private int left;
-            private final CountDownLatch known;
-            private final boolean isMeasured = measures;
+            private int remaining;
+            private final CountDownLatch delivered;
+            private final boolean isMeasured = isMeasuring;
 
             Probe(long sentNanos, int left, CountDownLatch known) {
                 this.sentNanos = sentNanos;
-                this.left = left;
-                this.known = known;
+                this.remaining = left;
+                this.delivered = known;
             }
         }
 
-        private Crowd(Library library, Nodes.Door door, int count) throws InterruptedException {
+        private RunningWatchers(BenchLibrary library, Nodes.HttpTarget door, int count) throws InterruptedException {
             this.library = library;
-            this.door = door;
+            this.target = door;
             this.count = count;
-            last = new long[count];
+            lastEventIds = new long[count];
             double before = ProcFs.rssBytes(door.pid());
             var told = new AtomicInteger();
             for (int opened = 0; opened < count; opened++) {
                 open(opened, told);
-                await(told, opened - OPENED_AT_A_TIME);
+                await(told, opened - CONCURRENT_OPENS_MAX);
             }
             await(told, count);
-            bytesPerStream = (ProcFs.rssBytes(door.pid()) - before) / 1024 / count;
+            kibPerStream = (ProcFs.rssBytes(door.pid()) - before) / 1024 / count;
             prober = Thread.ofPlatform().daemon().name("probes").start(this::probe);
         }
 
         private static void await(AtomicInteger told, int wanted) throws InterruptedException {
-            long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(KNOWN_SECONDS_MAX);
+            long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(DELIVERY_SECONDS_MAX);
             while (told.get() < wanted) {
                 if (System.nanoTime() > until) {
                     throw new IllegalStateException("only " + told + " callers can watch: has the node others yet?");
@@ -118,14 +118,14 @@ final class Watchers {
                     "GET /v1/branches/" + branch + "/live HTTP/1.1",
                     "Host: bench",
                     "Accept-Encoding: gzip",
-                    "Authorization: Bearer " + door.token(),
+                    "Authorization: Bearer " + target.token(),
                     "",
                     "");
             var stream = new LiveStream(lastEvent, id -> {
-                if (id > 0 && last[number] == 0) {
+                if (id > 0 && lastEventIds[number] == 0) {
                     told.incrementAndGet();
                 }
-                seen(number, id);
+                onEvent(number, id);
             });
             new Bootstrap()
                     .group(group)
@@ -136,35 +136,35 @@ final class Watchers {
                             channel.pipeline().addLast(stream);
                         }
                     })
-                    .connect(door.http())
+                    .connect(target.http())
                     .addListener(connected -> ((io.netty.channel.ChannelFuture) connected)
                             .channel()
                             .writeAndFlush(io.netty.buffer.Unpooled.copiedBuffer(request, StandardCharsets.US_ASCII)));
         }
 
-        private void seen(int number, long id) {
+        private void onEvent(int number, long id) {
             if (id < 0) {
                 lost.increment();
                 return;
             }
             events.increment();
-            if (id > last[number]) {
-                probes.subMap(last[number], false, id, true).values().removeIf(probe -> {
-                    probe.left -= 1;
+            if (id > lastEventIds[number]) {
+                probes.subMap(lastEventIds[number], false, id, true).values().removeIf(probe -> {
+                    probe.remaining -= 1;
                     return isSeenByAll(probe);
                 });
-                last[number] = id;
+                lastEventIds[number] = id;
             }
         }
 
         private boolean isSeenByAll(Probe probe) {
-            if (probe.left == 0) {
-                if (probe.isMeasured && measures) {
+            if (probe.remaining == 0) {
+                if (probe.isMeasured && isMeasuring) {
                     micros.recordValue((System.nanoTime() - probe.sentNanos) / 1_000);
                 }
-                probe.known.countDown();
+                probe.delivered.countDown();
             }
-            return probe.left == 0;
+            return probe.remaining == 0;
         }
 
         /**
@@ -175,7 +175,7 @@ final class Watchers {
             Optional<String> reserved = Optional.empty();
             while (!Thread.currentThread().isInterrupted()) {
                 try {
-                    reserved = reserved.isPresent() ? giveBack(reserved.get()) : reserve();
+                    reserved = reserved.isPresent() ? cancel(reserved.get()) : reserve();
                     Thread.sleep(PROBE_MILLIS); // paces the load
                 } catch (InterruptedException e) {
                     return;
@@ -195,7 +195,7 @@ final class Watchers {
             return change("", body).map(made -> made.get("id").getAsString());
         }
 
-        private Optional<String> giveBack(String reservation) throws java.io.IOException, InterruptedException {
+        private Optional<String> cancel(String reservation) throws java.io.IOException, InterruptedException {
             change("/" + reservation + ":cancel", new JsonObject());
             return Optional.empty();
         }
@@ -203,8 +203,8 @@ final class Watchers {
         private Optional<JsonObject> change(String path, JsonObject body)
                 throws java.io.IOException, InterruptedException {
             var request = HttpRequest.newBuilder(
-                            URI.create("http://" + address(door.http()) + "/v1/reservations" + path))
-                    .header("Authorization", "Bearer " + door.token())
+                            URI.create("http://" + address(target.http()) + "/v1/reservations" + path))
+                    .header("Authorization", "Bearer " + target.token())
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
                     .build();
@@ -217,14 +217,14 @@ final class Watchers {
             long index = answer.headers().firstValueAsLong("X-Dlsms-Index").orElseThrow();
             var known = new CountDownLatch(1);
             group.next().execute(() -> {
-                int left =
-                        (int) Arrays.stream(last).filter(seen -> seen < index).count();
+                int left = (int)
+                        Arrays.stream(lastEventIds).filter(seen -> seen < index).count();
                 var probe = new Probe(sent, left, known);
                 if (!isSeenByAll(probe)) {
                     probes.put(index, probe);
                 }
             });
-            if (!known.await(KNOWN_SECONDS_MAX, TimeUnit.SECONDS)) {
+            if (!known.await(DELIVERY_SECONDS_MAX, TimeUnit.SECONDS)) {
                 lost.increment();
             }
             return Optional.of(JsonParser.parseString(answer.body()).getAsJsonObject());
@@ -234,23 +234,23 @@ final class Watchers {
             return http.getHostString() + ":" + http.getPort();
         }
 
-        void forget() {
+        void resetStatistics() {
             micros.reset();
             events.reset();
         }
 
         /** Turns the recording of event latencies on or off. */
-        void measure(boolean wanted) {
-            measures = wanted;
+        void setMeasuring(boolean wanted) {
+            isMeasuring = wanted;
         }
 
-        void tell(Report report) {
+        void report(Report report) {
             var figures = new LinkedHashMap<String, Object>();
-            figures.put("p50_ms", micros.getValueAtPercentile(50) / MILLIS);
-            figures.put("p95_ms", micros.getValueAtPercentile(95) / MILLIS);
-            figures.put("p99_ms", micros.getValueAtPercentile(99) / MILLIS);
+            figures.put("p50_ms", micros.getValueAtPercentile(50) / MICROS_PER_MILLI);
+            figures.put("p95_ms", micros.getValueAtPercentile(95) / MICROS_PER_MILLI);
+            figures.put("p99_ms", micros.getValueAtPercentile(99) / MICROS_PER_MILLI);
             figures.put("changes", micros.getTotalCount());
-            figures.put("kib_per_stream", bytesPerStream);
+            figures.put("kib_per_stream", kibPerStream);
             figures.put("lost", lost.sum());
             System.out.printf(
                     Locale.ROOT,
@@ -262,7 +262,7 @@ final class Watchers {
                     figures.get("p99_ms"),
                     micros.getTotalCount(),
                     events.sum(),
-                    bytesPerStream,
+                    kibPerStream,
                     lost.sum());
             report.put("watchers", figures);
         }

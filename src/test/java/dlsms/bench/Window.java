@@ -9,17 +9,19 @@ package dlsms.bench;
 record Window(double seconds, Meter.Reading reading, double generatorCpuSeconds, long backlog, Usage usage) {
 
     double perSecond() {
-        return reading.decided() / seconds;
+        return reading.definiteCount() / seconds;
     }
 
     /** Returns a latency percentile in milliseconds, or NaN if no call was answered. */
     double millis(double percentile) {
-        return reading.decided() == 0 ? Double.NaN : reading.microseconds().getValueAtPercentile(percentile) / 1e3;
+        return reading.definiteCount() == 0
+                ? Double.NaN
+                : reading.microseconds().getValueAtPercentile(percentile) / 1e3;
     }
 
     /** Divides a total by the number of answered calls. Returns NaN if there were none. */
-    double each(double total) {
-        return reading.decided() == 0 ? Double.NaN : total / reading.decided();
+    double perCall(double total) {
+        return reading.definiteCount() == 0 ? Double.NaN : total / reading.definiteCount();
     }
 
     /** Returns the number of refused or failed calls. */

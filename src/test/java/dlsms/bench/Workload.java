@@ -5,7 +5,7 @@ interface Workload {
     String name();
 
     /** Sends one call asynchronously and passes its result to {@code reply}. */
-    void send(Reply reply);
+    void send(AnswerCallback reply);
 
     /** Applies the settings that this workload needs, which another workload may have changed. Blocks. */
     default void prepare() {}

@@ -1,12 +1,12 @@
 package dlsms.bench;
 
-import dlsms.core.storage.Backup;
+import dlsms.core.backup.Backup;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksSnapshots;
 import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.node.SnapshotStaging;
 import dlsms.engine.raft.NodeId;
-import dlsms.process.NodePlace;
+import dlsms.process.NodeEnvironment;
 import dlsms.process.RealNode;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -51,15 +51,15 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
      *
      * @param isLast whether this is the last year; otherwise the node starts on a copy, because it modifies the data
      */
-    static YearFigures measure(int year, University university, FedMachine fed, Path data, boolean isLast)
+    static YearFigures measure(int year, University university, StandaloneMachine fed, Path data, boolean isLast)
             throws IOException {
         Path scratch = Files.createTempDirectory(data.getParent(), "year-" + year + "-");
         var counts = new Counts(
                 university.enrolled(),
-                university.studying(),
+                university.currentStudents(),
                 university.reservations(),
                 fed.machine().state().users().size(),
-                fed.machine().state().waitlistEntries());
+                fed.machine().state().waitlistSize());
         Cost snapshot = snapshot(fed.database(), scratch.resolve("receiver"));
         Cost backup = backup(fed.database(), scratch.resolve("backup"));
         long withState = heap();
@@ -80,7 +80,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
             long number = staging.begin(reader.meta());
             long bytes = 0;
             for (Optional<byte[]> chunk = reader.chunk(number); chunk.isPresent(); chunk = reader.chunk(++number)) {
-                staging.take(number, chunk.get());
+                staging.write(number, chunk.get());
                 bytes += chunk.get().length;
             }
             staging.complete(number);
@@ -113,7 +113,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
     }
 
     private static Cost start(Path data, Path logs) {
-        String id = FedMachine.SELF.value();
+        String id = StandaloneMachine.SELF.value();
         List<String> command = List.of(
                 Path.of("bin/dlsms-node").toAbsolutePath().toString(),
                 "--id",
@@ -125,7 +125,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
                 "--http-port",
                 "0");
         var node = new RealNode(
-                new RealNode.NodePlan(id, NodePlace.onLoopback(logs), new RealNode.Ports(0, 0, 0), command));
+                new RealNode.NodePlan(id, NodeEnvironment.onLoopback(logs), new RealNode.Ports(0, 0, 0), command));
         long begin = System.nanoTime();
         node.launch();
         try {

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  *
  * @param staff the token of a staff account
  */
-record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regular host, List<Account> guests) {
+record Annex(String staff, Keys keys, SeatUser codeUser, SeatUser cardHolder, SeatUser host, List<Account> guests) {
 
     private static final String BRANCH = "Chaos Annex";
     private static final String DESKS = "Desks";
@@ -35,7 +35,7 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
     private static final String PASSWORD = "a password for the annex";
 
     /** A longer timeout for calls that hash a password, which is slow on a busy machine. */
-    private static final Duration HASHING = Duration.ofSeconds(30);
+    private static final Duration HASHING_TIMEOUT = Duration.ofSeconds(30);
 
     record Keys(String screen, String gate) {}
 
@@ -43,13 +43,13 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
     record Account(String studentId, String token) {}
 
     /** A user and a seat that no other client reserves. */
-    record Regular(Account account, int seat) {}
+    record SeatUser(Account account, int seat) {}
 
     /** Creates the seats, rules, accounts and keys. */
-    static Annex open(PatientCalls calls, String staff) {
-        var typist = new Regular(account(calls, staff, "typist"), seat(calls, staff, DESKS));
-        var cardHolder = new Regular(account(calls, staff, "card"), seat(calls, staff, DESKS));
-        var host = new Regular(account(calls, staff, "host"), seat(calls, staff, ROOMS));
+    static Annex open(RetryingCalls calls, String staff) {
+        var typist = new SeatUser(createAccount(calls, staff, "typist"), createSeat(calls, staff, DESKS));
+        var cardHolder = new SeatUser(createAccount(calls, staff, "card"), createSeat(calls, staff, DESKS));
+        var host = new SeatUser(createAccount(calls, staff, "host"), createSeat(calls, staff, ROOMS));
         var everywhere =
                 BookingRules.newBuilder().setBranch(BRANCH).setPresence("code").setAwayMinutes(30);
         var rooms = BookingRules.newBuilder()
@@ -58,16 +58,16 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .setConfirmationsMin(1)
                 .setApprovalHours(1);
         for (BookingRules rules : List.of(everywhere.build(), rooms.build())) {
-            calls.ask(staff, BookingRulesServiceGrpc::newBlockingStub, stub -> stub.setBookingRules(rules));
+            calls.call(staff, BookingRulesServiceGrpc::newBlockingStub, stub -> stub.setBookingRules(rules));
         }
         var keys = new Keys(
-                key(calls, staff, CreateDeviceKeyRequest.Kind.SCREEN),
-                key(calls, staff, CreateDeviceKeyRequest.Kind.GATE));
-        var guests = List.of(account(calls, staff, "guest1"), account(calls, staff, "guest2"));
+                createKey(calls, staff, CreateDeviceKeyRequest.Kind.SCREEN),
+                createKey(calls, staff, CreateDeviceKeyRequest.Kind.GATE));
+        var guests = List.of(createAccount(calls, staff, "guest1"), createAccount(calls, staff, "guest2"));
         return new Annex(staff, keys, typist, cardHolder, host, guests);
     }
 
-    private static Account account(PatientCalls calls, String staff, String name) {
+    private static Account createAccount(RetryingCalls calls, String staff, String name) {
         String id = "annex-" + name;
         var user = CreateUserRequest.newBuilder()
                 .setStudentId(id)
@@ -84,60 +84,60 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .setStudentId(id)
                 .setPassword(PASSWORD)
                 .build();
-        calls.ask(
+        calls.call(
                 staff,
                 AccountServiceGrpc::newBlockingStub,
-                stub -> stub.withDeadlineAfter(HASHING).createUser(user));
-        calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.updateUser(student));
+                stub -> stub.withDeadlineAfter(HASHING_TIMEOUT).createUser(user));
+        calls.call(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.updateUser(student));
         return new Account(
                 id,
-                calls.ask(
+                calls.call(
                                 "",
                                 AccountServiceGrpc::newBlockingStub,
-                                stub -> stub.withDeadlineAfter(HASHING).createSession(session))
+                                stub -> stub.withDeadlineAfter(HASHING_TIMEOUT).createSession(session))
                         .getToken());
     }
 
-    private static int seat(PatientCalls calls, String staff, String area) {
+    private static int createSeat(RetryingCalls calls, String staff, String area) {
         var request = CreateSeatRequest.newBuilder()
                 .setBranch(BRANCH)
                 .setArea(area)
                 .setPeople(area.equals(ROOMS) ? 4 : 1)
                 .build();
-        return calls.ask(staff, SeatServiceGrpc::newBlockingStub, stub -> stub.createSeat(request))
+        return calls.call(staff, SeatServiceGrpc::newBlockingStub, stub -> stub.createSeat(request))
                 .getId();
     }
 
-    private static String key(PatientCalls calls, String staff, CreateDeviceKeyRequest.Kind kind) {
+    private static String createKey(RetryingCalls calls, String staff, CreateDeviceKeyRequest.Kind kind) {
         var request = CreateDeviceKeyRequest.newBuilder()
                 .setName("annex-" + kind)
                 .setKind(kind)
                 .setBranch(BRANCH)
                 .build();
-        return calls.ask(staff, PresenceServiceGrpc::newBlockingStub, stub -> stub.createDeviceKey(request))
+        return calls.call(staff, PresenceServiceGrpc::newBlockingStub, stub -> stub.createDeviceKey(request))
                 .getKey();
     }
 
     /** Returns all reservations of the branch, including past ones, by the id of the node that was asked. */
-    SortedMap<String, List<Reservation>> heldByEachNode(PatientCalls calls) {
+    SortedMap<String, List<Reservation>> reservationsByNode(RetryingCalls calls) {
         var held = new TreeMap<String, List<Reservation>>();
         for (RealNode node : calls.nodes()) {
             held.put(
                     node.id(),
-                    List.of(typist, cardHolder, host).stream()
+                    List.of(codeUser, cardHolder, host).stream()
                             .flatMap(user -> reservations(calls, node, user.account()).stream())
                             .toList());
         }
         return held;
     }
 
-    private List<Reservation> reservations(PatientCalls calls, RealNode node, Account account) {
+    private List<Reservation> reservations(RetryingCalls calls, RealNode node, Account account) {
         var all = new ArrayList<Reservation>();
         var request = ListReservationsRequest.newBuilder()
                 .setUser("student:" + account.studentId())
                 .setPageSize(1_000);
         do {
-            var page = calls.ask(
+            var page = calls.call(
                     () -> node,
                     staff,
                     ReservationServiceGrpc::newBlockingStub,

@@ -1,7 +1,7 @@
 package dlsms.chaos;
 
 import com.google.protobuf.Timestamp;
-import dlsms.chaos.Receipts.Fact;
+import dlsms.chaos.AnnexLedger.Fact;
 import dlsms.wire.v1.AnswerInvitationRequest;
 import dlsms.wire.v1.CancelReservationRequest;
 import dlsms.wire.v1.CheckInRequest;
@@ -28,31 +28,31 @@ import java.util.stream.Stream;
 
 /**
  * Three clients of the {@link Annex}: one enters codes, one passes a gate, and one meets guests in the room. Each visit
- * uses a new reservation, and no later step undoes what the {@link Receipts} record.
+ * uses a new reservation, and no later step undoes what the {@link AnnexLedger} record.
  */
 final class AnnexClients {
     private static final Duration PAUSE_MIN = Duration.ofMillis(200);
-    private static final Duration STAY = Duration.ofHours(1);
+    private static final Duration STAY_LENGTH = Duration.ofHours(1);
 
     // A node lists only a limited number of a user's past reservations.
     private static final int VISITS_MAX = 2_000;
 
     private final Annex annex;
-    private final PatientCalls calls;
-    private final Receipts receipts;
+    private final RetryingCalls calls;
+    private final AnnexLedger ledger;
 
     // Confined to the gate's thread.
-    private long passages;
+    private long passageCount;
 
-    AnnexClients(Annex annex, PatientCalls calls, Receipts receipts) {
+    AnnexClients(Annex annex, RetryingCalls calls, AnnexLedger receipts) {
         this.annex = annex;
         this.calls = calls;
-        this.receipts = receipts;
+        this.ledger = receipts;
     }
 
     List<Thread> start(Duration lasts, int slowdown, BooleanSupplier isOver) {
         long pauseNanos = Math.max(PAUSE_MIN.toNanos() * slowdown, lasts.toNanos() / VISITS_MAX);
-        return Stream.<Runnable>of(this::typeCode, this::passGate, this::meet)
+        return Stream.<Runnable>of(this::visitWithCode, this::visitThroughGate, this::meetInRoom)
                 .map(visit -> Thread.ofPlatform().name("annex").daemon().start(() -> repeat(visit, pauseNanos, isOver)))
                 .toList();
     }
@@ -66,7 +66,7 @@ final class AnnexClients {
             // The last visit runs on a healed cluster, so even a short run completes one visit.
             attempt(visit);
         } catch (RuntimeException e) {
-            receipts.wrong("a client of the annex has failed: " + e);
+            ledger.wrong("a client of the annex has failed: " + e);
         }
     }
 
@@ -76,32 +76,32 @@ final class AnnexClients {
             visit.run();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.INTERNAL) {
-                receipts.wrong("a call in the annex was answered " + e.getStatus());
+                ledger.wrong("a call in the annex was answered " + e.getStatus());
             }
-            receipts.brokenOff(e.getStatus().getCode() + " " + Wire.reason(e));
+            ledger.brokenOff(e.getStatus().getCode() + " " + ApiConversions.reason(e));
         }
     }
 
-    private void typeCode() {
-        int id = reserve(annex.typist(), List.of()).getId();
-        expectRefusal("CODE_NEEDED", annex.typist(), id);
-        checkIn(annex.typist(), id, code());
-        receipts.acknowledged(Fact.CODE, id);
+    private void visitWithCode() {
+        int id = reserve(annex.codeUser(), List.of()).getId();
+        expectRefusal("CODE_NEEDED", annex.codeUser(), id);
+        checkIn(annex.codeUser(), id, code());
+        ledger.acknowledged(Fact.CODE, id);
     }
 
     /** Makes a visit through the gate. All its passages have the same time, so their sequence numbers order them. */
-    private void passGate() {
+    private void visitThroughGate() {
         Reservation made = reserve(annex.cardHolder(), List.of());
         ReportPassageRequest in = passage(Direction.IN, made.getCreateTime());
         if (isApplied(in, Effect.CHECKED_IN)) {
-            receipts.acknowledged(Fact.GATE, made.getId());
+            ledger.acknowledged(Fact.GATE, made.getId());
         }
         if (made.getId() % 2 == 0) {
-            receipts.repeated(report(in));
+            ledger.recordRepeatedPassage(report(in));
         }
         ReportPassageRequest out = passage(Direction.OUT, made.getCreateTime());
         isApplied(out, Effect.BREAK_STARTED);
-        receipts.repeated(report(made.getId() % 3 == 0 ? out : in));
+        ledger.recordRepeatedPassage(report(made.getId() % 3 == 0 ? out : in));
     }
 
     /** Reports a passage. It counts as applied even if it is outdated, which happens after an unanswered attempt. */
@@ -109,52 +109,53 @@ final class AnnexClients {
         Effect effect = report(passage);
         boolean isExpected = Set.of(expected, Effect.OUTDATED).contains(effect);
         if (!isExpected) {
-            receipts.wrong("passage " + passage.getNumber() + " was answered " + effect + " instead of " + expected);
+            ledger.wrong("passage " + passage.getNumber() + " was answered " + effect + " instead of " + expected);
         }
         return isExpected;
     }
 
-    private void meet() {
+    private void meetInRoom() {
         int id = reserve(
                         annex.host(),
                         annex.guests().stream().map(Annex.Account::studentId).toList())
                 .getId();
         answer(annex.guests().getLast(), id, false);
-        receipts.acknowledged(Fact.DECLINED, id);
+        ledger.acknowledged(Fact.DECLINED, id);
         expectRefusal("NOT_CONFIRMED_YET", annex.host(), id);
         answer(annex.guests().getFirst(), id, true);
-        receipts.acknowledged(Fact.CONFIRMED, id);
+        ledger.acknowledged(Fact.CONFIRMED, id);
         expectRefusal("NOT_APPROVED_YET", annex.host(), id);
         var approval = DecideApprovalRequest.newBuilder()
                 .setReservationId(id)
                 .setApprove(true)
                 .build();
-        calls.ask(annex.staff(), RoomServiceGrpc::newBlockingStub, stub -> stub.decideApproval(approval));
-        receipts.acknowledged(Fact.APPROVED, id);
+        calls.call(annex.staff(), RoomServiceGrpc::newBlockingStub, stub -> stub.decideApproval(approval));
+        ledger.acknowledged(Fact.APPROVED, id);
         checkIn(annex.host(), id, code());
-        receipts.acknowledged(Fact.CODE, id);
+        ledger.acknowledged(Fact.CODE, id);
     }
 
     /** Reserves the user's seat, after staff have cancelled any reservations left by earlier visits. */
-    private Reservation reserve(Annex.Regular user, List<String> guests) {
+    private Reservation reserve(Annex.SeatUser user, List<String> guests) {
         var seat =
                 ListSeatReservationsRequest.newBuilder().setSeatId(user.seat()).build();
-        var left = calls.ask(
+        var left = calls.call(
                 annex.staff(), ReservationServiceGrpc::newBlockingStub, stub -> stub.listSeatReservations(seat));
         for (Reservation each : left.getReservationsList()) {
             var cancel = CancelReservationRequest.newBuilder()
                     .setReservationId(each.getId())
                     .build();
-            calls.ask(annex.staff(), ReservationServiceGrpc::newBlockingStub, stub -> stub.cancelReservation(cancel));
+            calls.call(annex.staff(), ReservationServiceGrpc::newBlockingStub, stub -> stub.cancelReservation(cancel));
         }
         Instant start = Instant.now().minusSeconds(60);
         var request = CreateReservationRequest.newBuilder()
                 .setSeatId(user.seat())
                 .setStartTime(Timestamp.newBuilder().setSeconds(start.getEpochSecond()))
-                .setEndTime(Timestamp.newBuilder().setSeconds(start.plus(STAY).getEpochSecond()))
+                .setEndTime(Timestamp.newBuilder()
+                        .setSeconds(start.plus(STAY_LENGTH).getEpochSecond()))
                 .addAllGuests(guests)
                 .build();
-        return calls.ask(
+        return calls.call(
                 user.account().token(),
                 ReservationServiceGrpc::newBlockingStub,
                 stub -> stub.createReservation(request));
@@ -163,40 +164,40 @@ final class AnnexClients {
     private String code() {
         var request =
                 GetScreenCodeRequest.newBuilder().setKey(annex.keys().screen()).build();
-        return calls.ask("", PresenceServiceGrpc::newBlockingStub, stub -> stub.getScreenCode(request))
+        return calls.call("", PresenceServiceGrpc::newBlockingStub, stub -> stub.getScreenCode(request))
                 .getDigits();
     }
 
-    private void checkIn(Annex.Regular user, int id, String code) {
+    private void checkIn(Annex.SeatUser user, int id, String code) {
         var request =
                 CheckInRequest.newBuilder().setReservationId(id).setCode(code).build();
-        calls.ask(user.account().token(), ReservationServiceGrpc::newBlockingStub, stub -> stub.checkIn(request));
+        calls.call(user.account().token(), ReservationServiceGrpc::newBlockingStub, stub -> stub.checkIn(request));
     }
 
-    private void expectRefusal(String reason, Annex.Regular user, int id) {
+    private void expectRefusal(String reason, Annex.SeatUser user, int id) {
         try {
             checkIn(user, id, "");
-            receipts.wrong("reservation " + id + " was checked in instead of being refused with " + reason);
+            ledger.wrong("reservation " + id + " was checked in instead of being refused with " + reason);
         } catch (StatusRuntimeException e) {
-            if (!Wire.reason(e).equals(reason)) {
+            if (!ApiConversions.reason(e).equals(reason)) {
                 throw e;
             }
         }
     }
 
     private ReportPassageRequest passage(Direction direction, Timestamp time) {
-        passages += 1;
+        passageCount += 1;
         return ReportPassageRequest.newBuilder()
                 .setKey(annex.keys().gate())
                 .setCard(annex.cardHolder().account().studentId())
                 .setDirection(direction)
                 .setTime(time)
-                .setNumber(passages)
+                .setNumber(passageCount)
                 .build();
     }
 
     private Effect report(ReportPassageRequest passage) {
-        return calls.ask("", PresenceServiceGrpc::newBlockingStub, stub -> stub.reportPassage(passage))
+        return calls.call("", PresenceServiceGrpc::newBlockingStub, stub -> stub.reportPassage(passage))
                 .getEffect();
     }
 
@@ -205,6 +206,6 @@ final class AnnexClients {
                 .setReservationId(id)
                 .setAccept(accepts)
                 .build();
-        calls.ask(guest.token(), RoomServiceGrpc::newBlockingStub, stub -> stub.answerInvitation(request));
+        calls.call(guest.token(), RoomServiceGrpc::newBlockingStub, stub -> stub.answerInvitation(request));
     }
 }

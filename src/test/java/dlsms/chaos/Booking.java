@@ -6,7 +6,7 @@ package dlsms.chaos;
  * @param id the id that the cluster assigned; 0 if no answer has revealed it yet
  */
 record Booking(int id, Span span, Status status) {
-    static final int UNTOLD = 0;
+    static final int UNKNOWN_ID = 0;
 
     /** The status of a reservation. Only the first two values occupy the seat. */
     enum Status {
@@ -15,7 +15,7 @@ record Booking(int id, Span span, Status status) {
         CANCELLED,
         NO_SHOW;
 
-        boolean holds() {
+        boolean occupiesSeat() {
             return switch (this) {
                 case CONFIRMED, CHECKED_IN -> true;
                 case CANCELLED, NO_SHOW -> false;
@@ -23,15 +23,15 @@ record Booking(int id, Span span, Status status) {
         }
     }
 
-    Booking as(Status other) {
+    Booking withStatus(Status other) {
         return new Booking(id, span, other);
     }
 
-    Booking until(long end) {
+    Booking withEnd(long end) {
         return new Booking(id, new Span(span.start(), end), status);
     }
 
-    Booking told(int number) {
+    Booking withId(int number) {
         return new Booking(number, span, status);
     }
 }

@@ -7,18 +7,19 @@ package dlsms.chaos;
  * @param end the local time after the answer arrived; {@link #NEVER} if the outcome is unknown
  * @param index the log index of the write or of the state that was read; 0 if unknown
  */
-record Call(String client, int seat, long start, long end, Ask ask, Told told, long index) {
+record Call(
+        String client, int seat, long start, long end, SeatOperation operation, OperationResult result, long index) {
     static final long NEVER = Long.MAX_VALUE;
 
     Call {
-        if (start > end || !told.isKnown() && end != NEVER) {
-            throw new IllegalArgumentException("from " + start + " to " + end + ": " + ask + " " + told);
+        if (start > end || !result.isKnown() && end != NEVER) {
+            throw new IllegalArgumentException("from " + start + " to " + end + ": " + operation + " " + result);
         }
     }
 
     /** Returns a copy of this call with an unknown outcome. */
     Call unanswered() {
-        return new Call(client, seat, start, NEVER, ask, new Told.Unknown(), 0);
+        return new Call(client, seat, start, NEVER, operation, new OperationResult.Unknown(), 0);
     }
 
     /** Returns whether this call ended before the other one started. */
@@ -27,10 +28,10 @@ record Call(String client, int seat, long start, long end, Ask ask, Told told, l
     }
 
     /** @param zero the origin of the printed times */
-    String line(long zero) {
+    String format(long zero) {
         var until = end == NEVER ? "        ?" : "%9.3f".formatted((end - zero) / 1e6);
         var at = index == 0 ? "" : " @" + index;
         return "%9.3f .. %s ms %s seat %d: %s -> %s%s"
-                .formatted((start - zero) / 1e6, until, client, seat, ask, told, at);
+                .formatted((start - zero) / 1e6, until, client, seat, operation, result, at);
     }
 }

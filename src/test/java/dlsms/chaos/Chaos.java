@@ -27,7 +27,7 @@ public final class Chaos implements Callable<Integer> {
     private List<Fault> faults = List.of(Fault.values());
 
     @Option(names = "--measure", description = "instead of all this: ${COMPLETION-CANDIDATES}")
-    private Optional<Figure> measure = Optional.empty();
+    private Optional<Measurement> measure = Optional.empty();
 
     @Option(
             names = "--times",
@@ -57,7 +57,7 @@ public final class Chaos implements Callable<Integer> {
     private int people;
 
     /** The available measurements. BESIDE, LAG, RATE and OUTAGE use nodes with PostgreSQL and Redis. */
-    enum Figure {
+    enum Measurement {
         FAILOVER,
         CUT,
         HANG,
@@ -83,24 +83,24 @@ public final class Chaos implements Callable<Integer> {
         return measure.map(this::print).orElseGet(this::run);
     }
 
-    private int print(Figure figure) {
+    private int print(Measurement figure) {
         var wrong = measure(figure);
         wrong.forEach(line -> System.out.println("WRONG: " + line));
         return wrong.isEmpty() ? 0 : 1;
     }
 
-    private List<String> measure(Figure figure) {
+    private List<String> measure(Measurement figure) {
         switch (figure) {
-            case FAILOVER -> Outage.kills(times);
-            case CUT -> Outage.cuts(times);
-            case HANG -> Outage.hang();
+            case FAILOVER -> FailoverBenchmark.measureKills(times);
+            case CUT -> FailoverBenchmark.measureCuts(times);
+            case HANG -> FailoverBenchmark.measureHang();
             case RESTARTS -> {
-                return Restarts.oneAfterAnother(times);
+                return RestartBenchmark.measureRollingRestart(times);
             }
             case RETURNS -> {
-                return Restarts.killsMeanwhile(times);
+                return RestartBenchmark.measureKillsDuringRestart(times);
             }
-            case MILLION -> Million.measure(operations);
+            case MILLION -> LargeStateBenchmark.measure(operations);
             case BESIDE -> {
                 return backing().beside();
             }
@@ -114,10 +114,10 @@ public final class Chaos implements Callable<Integer> {
                 return backing().outage();
             }
             case MAILS -> {
-                return Mailing.kills(people, Duration.ofSeconds(seconds));
+                return BulkMailBenchmark.measureLeaderKills(people, Duration.ofSeconds(seconds));
             }
             case CLOSED_DAY -> {
-                return Mailing.closedDay(people);
+                return BulkMailBenchmark.measureClosedDay(people);
             }
         }
         return List.of();
@@ -133,7 +133,7 @@ public final class Chaos implements Callable<Integer> {
         var lasts = Duration.ofMillis((long) (minutes * 60_000));
         var report = new ChaosRun(new ChaosRun.Settings(seed, lasts, faults, 1)).run();
         report.lines().forEach(System.out::println);
-        report.broken().forEach(System.out::println);
-        return report.broken().isEmpty() ? 0 : 1;
+        report.violations().forEach(System.out::println);
+        return report.violations().isEmpty() ? 0 : 1;
     }
 }

@@ -15,153 +15,158 @@ import java.util.function.Supplier;
  * the same request id until they are answered, and abandons some after one attempt.
  */
 final class ChaosClient implements Runnable {
-    private static final Duration EACH_TRY = Duration.ofMillis(1200);
-    private static final Duration GIVES_UP = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(1200);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(10);
 
     private final String name;
-    private final Board board;
+    private final HistoryRecorder recorder;
     private final Random random;
-    private final Ways ways;
+    private final Settings settings;
     private int requests;
-    private int place;
+    private int nodeIndex;
     private boolean failed = true;
 
     /**
      * @param nodes supplies the current nodes
-     * @param thinks the maximum think time between two calls
+     * @param thinkTimeMax the maximum think time between two calls
      */
-    record Ways(Supplier<List<NodeClient>> nodes, BooleanSupplier isOver, Duration thinks) {}
+    record Settings(Supplier<List<NodeClient>> nodes, BooleanSupplier isOver, Duration thinkTimeMax) {}
 
-    ChaosClient(String name, Board board, Random random, Ways ways) {
+    ChaosClient(String name, HistoryRecorder board, Random random, Settings ways) {
         this.name = name;
-        this.board = board;
+        this.recorder = board;
         this.random = random;
-        this.ways = ways;
+        this.settings = ways;
     }
 
     @Override
     public void run() {
-        while (!ways.isOver().getAsBoolean()) {
-            int seat = 1 + random.nextInt(Board.SEATS);
+        while (!settings.isOver().getAsBoolean()) {
+            int seat = 1 + random.nextInt(HistoryRecorder.SEATS);
             next(seat).ifPresent(ask -> call(seat, ask));
-            LockSupport.parkNanos((long) (random.nextDouble() * ways.thinks().toNanos()));
+            LockSupport.parkNanos(
+                    (long) (random.nextDouble() * settings.thinkTimeMax().toNanos()));
         }
     }
 
-    private Optional<Ask> next(int seat) {
+    private Optional<SeatOperation> next(int seat) {
         int dice = random.nextInt(100);
         if (dice < 30) {
-            return Optional.of(new Ask.Reserve(board.anySpan(random)));
+            return Optional.of(new SeatOperation.Reserve(recorder.randomSpan(random)));
         }
         if (dice < 40) {
-            return board.anyNewEnd(seat, random);
+            return recorder.randomEndChange(seat, random);
         }
         if (dice < 55) {
-            return board.anyOf(seat, random).map(Ask.Cancel::new);
+            return recorder.randomReservationId(seat, random).map(SeatOperation.Cancel::new);
         }
         if (dice < 63) {
-            return board.anyOf(seat, random).map(Ask.CheckIn::new);
+            return recorder.randomReservationId(seat, random).map(SeatOperation.CheckIn::new);
         }
         if (dice < 78) {
-            return board.anyOf(seat, random).map(Ask.Look::new);
+            return recorder.randomReservationId(seat, random).map(SeatOperation.Get::new);
         }
-        return Optional.of(dice < 95 ? new Ask.Free(board.anySpan(random)) : new Ask.Listing());
+        return Optional.of(
+                dice < 95
+                        ? new SeatOperation.CheckAvailability(recorder.randomSpan(random))
+                        : new SeatOperation.ListActive());
     }
 
-    private void call(int seat, Ask ask) {
+    private void call(int seat, SeatOperation ask) {
         requests += 1;
-        var question = new Asking.Question(seat, ask, name + "-" + requests);
-        if (ask.writes()) {
+        var question = new RequestSender.SeatCall(seat, ask, name + "-" + requests);
+        if (ask.isWrite()) {
             write(question, random.nextInt(10) == 0);
         } else {
-            attempt(question);
+            read(question);
         }
     }
 
-    private void write(Asking.Question question, boolean once) {
+    private void write(RequestSender.SeatCall question, boolean once) {
         long start = System.nanoTime();
         boolean open = false;
-        while (System.nanoTime() - start < GIVES_UP.toNanos()) {
+        while (System.nanoTime() - start < WRITE_TIMEOUT.toNanos()) {
             var answer = tryOnce(question);
             if (answer instanceof Outcome.Answered answered) {
-                note(question, start, answered);
-                askAgain(question, answered.answer());
+                recordAnswer(question, start, answered);
+                checkIdempotence(question, answered.answer());
                 return;
             }
-            open = open || answer instanceof Outcome.Open;
+            open = open || answer instanceof Outcome.Indeterminate;
             if (once) {
                 break;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
         if (open) {
-            board.add(new Call(name, question.seat(), start, Call.NEVER, question.ask(), new Told.Unknown(), 0));
+            recorder.add(new Call(
+                    name, question.seat(), start, Call.NEVER, question.operation(), new OperationResult.Unknown(), 0));
         }
     }
 
     /** Makes one attempt at a read. Unanswered reads are not recorded, because they have no effect. */
-    private void attempt(Asking.Question question) {
+    private void read(RequestSender.SeatCall question) {
         long start = System.nanoTime();
         if (tryOnce(question) instanceof Outcome.Answered answered) {
-            note(question, start, answered);
+            recordAnswer(question, start, answered);
         }
     }
 
-    private void note(Asking.Question question, long start, Outcome.Answered answered) {
+    private void recordAnswer(RequestSender.SeatCall question, long start, Outcome.Answered answered) {
         var answer = answered.answer();
-        board.add(
-                new Call(name, question.seat(), start, answered.end(), question.ask(), answer.told(), answer.index()));
+        recorder.add(new Call(
+                name, question.seat(), start, answered.end(), question.operation(), answer.result(), answer.index()));
         if (!answer.stamp().isEmpty()) {
-            board.stamped(Wire.seconds(answer.stamp()));
+            recorder.recordStamp(ApiConversions.seconds(answer.stamp()));
         }
     }
 
     /** Sometimes repeats an answered write, and checks that it gets the same answer. */
-    private void askAgain(Asking.Question question, Asking.Answer first) {
+    private void checkIdempotence(RequestSender.SeatCall question, RequestSender.Answer first) {
         if (random.nextInt(20) == 0
                 && tryOnce(question) instanceof Outcome.Answered again
-                && !again.answer().told().equals(first.told())) {
-            board.strange("asked again with its request id, " + question + " was answered "
-                    + again.answer().told() + " after " + first.told());
+                && !again.answer().result().equals(first.result())) {
+            recorder.strange("asked again with its request id, " + question + " was answered "
+                    + again.answer().result() + " after " + first.result());
         }
     }
 
     /** The outcome of one attempt. */
     private sealed interface Outcome {
-        record Answered(Asking.Answer answer, long end) implements Outcome {}
+        record Answered(RequestSender.Answer answer, long end) implements Outcome {}
 
-        record NotDone() implements Outcome {}
+        record NotApplied() implements Outcome {}
 
-        record Open() implements Outcome {}
+        record Indeterminate() implements Outcome {}
     }
 
-    private Outcome tryOnce(Asking.Question question) {
-        var nodes = ways.nodes().get();
+    private Outcome tryOnce(RequestSender.SeatCall question) {
+        var nodes = settings.nodes().get();
         // Prefer the node that answered last, because calls to dead nodes test little.
         if (failed || random.nextInt(10) == 0) {
-            place = random.nextInt(nodes.size());
+            nodeIndex = random.nextInt(nodes.size());
         }
         failed = true;
-        var node = nodes.get(place).within(EACH_TRY);
+        var node = nodes.get(nodeIndex).withTimeout(ATTEMPT_TIMEOUT);
         try {
-            var answer = Asking.ask(node, question);
+            var answer = RequestSender.send(node, question);
             failed = false;
             return new Outcome.Answered(answer, System.nanoTime());
         } catch (StatusRuntimeException e) {
             long end = System.nanoTime();
             node.reconnect();
-            return switch (Wire.refusal(e)) {
+            return switch (ApiConversions.classify(e)) {
                 // A refusal carries the index of some state, not of its own log entry.
-                case Wire.Refusal.Answer(Told told) -> {
+                case ApiConversions.Refusal.Answer(OperationResult told) -> {
                     failed = false;
-                    yield new Outcome.Answered(new Asking.Answer(told, 0, ""), end);
+                    yield new Outcome.Answered(new RequestSender.Answer(told, 0, ""), end);
                 }
-                case Wire.Refusal.NotDone() -> new Outcome.NotDone();
-                case Wire.Refusal.Open() -> new Outcome.Open();
-                case Wire.Refusal.Strange() -> {
-                    board.strange(question + " was answered " + e.getStatus());
-                    yield new Outcome.Open();
+                case ApiConversions.Refusal.NotApplied() -> new Outcome.NotApplied();
+                case ApiConversions.Refusal.Indeterminate() -> new Outcome.Indeterminate();
+                case ApiConversions.Refusal.Unexpected() -> {
+                    recorder.strange(question + " was answered " + e.getStatus());
+                    yield new Outcome.Indeterminate();
                 }
             };
         }

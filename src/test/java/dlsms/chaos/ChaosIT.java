@@ -36,6 +36,6 @@ class ChaosIT {
         System.out.println(repeat);
         var report = new ChaosRun(new ChaosRun.Settings(SEED, lasts, List.of(Fault.values()), slowdown)).run();
         report.lines().forEach(System.out::println);
-        assertThat(report.broken()).as(repeat).isEmpty();
+        assertThat(report.violations()).as(repeat).isEmpty();
     }
 }

@@ -21,35 +21,35 @@ import java.util.stream.IntStream;
 final class ChaosRun {
     private static final int CLIENTS = 12;
     // The maximum number of past reservations that a node lists for a user. A run must not create more.
-    private static final int PAST_SHOWN_MAX = 10_000;
+    private static final int LISTED_HISTORY_MAX = 10_000;
 
     private final Settings settings;
-    private final Board board = new Board(Instant.now().getEpochSecond());
-    private volatile boolean over;
+    private final HistoryRecorder recorder = new HistoryRecorder(Instant.now().getEpochSecond());
+    private volatile boolean stopped;
 
     /**
      * @param faults the faults to inject; those that this machine does not support are skipped
      * @param slowdown the factor by which the clients' pauses are lengthened, to save CPU time; 1 for the full load
      */
-    record Settings(long seed, Duration lasts, List<Fault> faults, int slowdown) {}
+    record Settings(long seed, Duration duration, List<Fault> faults, int slowdown) {}
 
-    /** @param broken the violations found; empty if there are none */
-    record Report(List<String> lines, List<String> broken) {}
+    /** @param violations the violations found; empty if there are none */
+    record Report(List<String> lines, List<String> violations) {}
 
     ChaosRun(Settings settings) {
         this.settings = settings;
     }
 
     Report run() {
-        try (var site = new Site("chaos");
+        try (var site = new ChaosEnvironment("chaos");
                 var mailServer = new MailServer(site.ownHost());
                 var cluster = RealCluster.prepare(site.folder(), site.places(), options(mailServer))
-                        .started();
-                var calls = new PatientCalls(cluster)) {
+                        .startAll();
+                var calls = new RetryingCalls(cluster)) {
             boolean well = false;
             try {
                 var report = run(site, cluster, calls, mailServer);
-                well = report.broken().isEmpty();
+                well = report.violations().isEmpty();
                 return report;
             } finally {
                 if (!well) {
@@ -60,30 +60,31 @@ final class ChaosRun {
     }
 
     private static List<String> options(MailServer mailServer) {
-        return List.of("--sample-data", "--mail-server", mailServer.url(), "--mail-from", "seats@" + DueMails.DOMAIN);
+        return List.of(
+                "--sample-data", "--mail-server", mailServer.url(), "--mail-from", "seats@" + ExpectedMails.DOMAIN);
     }
 
-    private Report run(Site site, RealCluster cluster, PatientCalls calls, MailServer mailServer) {
+    private Report run(ChaosEnvironment site, RealCluster cluster, RetryingCalls calls, MailServer mailServer) {
         var order = new ArrayList<>(settings.faults());
         Collections.shuffle(order, new Random(settings.seed()));
-        var trouble = new Trouble(cluster, site, new Random(settings.seed()), order);
+        var trouble = new FaultScheduler(cluster, site, new Random(settings.seed()), order);
         String staff = cluster.operatorToken();
         var opening = CompletableFuture.supplyAsync(
-                () -> new Desk(calls, staff, DeskClients.rounds(settings.lasts())), Thread::startVirtualThread);
+                () -> new Desk(calls, staff, DeskClients.rounds(settings.duration())), Thread::startVirtualThread);
         var annex = Annex.open(calls, staff);
         var desk = opening.join();
-        var receipts = new Receipts();
-        var ledger = new Ledger();
-        var dueMails = new DueMails();
+        var receipts = new AnnexLedger();
+        var ledger = new DeskLedger();
+        var dueMails = new ExpectedMails();
         var clients = new ArrayList<>(startClients(cluster));
-        clients.addAll(
-                new AnnexClients(annex, calls, receipts).start(settings.lasts(), settings.slowdown(), () -> over));
-        clients.addAll(new DeskClients(desk, ledger, dueMails).start(settings.lasts(), () -> over));
-        trouble.stirFor(settings.lasts());
+        clients.addAll(new AnnexClients(annex, calls, receipts)
+                .start(settings.duration(), settings.slowdown(), () -> stopped));
+        clients.addAll(new DeskClients(desk, ledger, dueMails).start(settings.duration(), () -> stopped));
+        trouble.injectFor(settings.duration());
         trouble.healAll();
-        var broken = new ArrayList<>(trouble.broken());
+        var broken = new ArrayList<>(trouble.violations());
         awaitWrites();
-        over = true;
+        stopped = true;
         clients.forEach(ChaosRun::join);
         broken.addAll(desk.awaitMails(() -> dueMails.haveArrived(mailServer.received())));
         var views = cluster.awaitSameState();
@@ -91,42 +92,43 @@ final class ChaosRun {
             broken.add("hashes of the state differ: " + views);
         }
         var ends = cluster.nodes().stream()
-                .map(node -> atTheEnd(node, cluster.operator(node)))
+                .map(node -> readFinalState(node, cluster.operator(node)))
                 .toList();
-        broken.addAll(board.strange());
-        var verdict = Checker.check(board.history(), board.horizon(), ends);
-        broken.addAll(verdict.broken());
-        broken.addAll(receipts.check(annex.heldByEachNode(calls)));
-        broken.addAll(ledger.check(desk.heldByEachNode()));
+        broken.addAll(recorder.strange());
+        var verdict = Checker.check(recorder.history(), recorder.horizon(), ends);
+        broken.addAll(verdict.violations());
+        broken.addAll(receipts.check(annex.reservationsByNode(calls)));
+        broken.addAll(ledger.check(desk.itemsByNode()));
         var mails = mailServer.received();
         broken.addAll(dueMails.check(mails));
         var counts = new ArrayList<>(receipts.lines());
-        counts.addAll(List.of(ledger.line(), dueMails.line(mails)));
+        counts.addAll(List.of(ledger.summaryLine(), dueMails.summaryLine(mails)));
         return new Report(lines(trouble, verdict, views, counts), broken);
     }
 
     private List<Thread> startClients(RealCluster cluster) {
-        var ways = new ChaosClient.Ways(cluster::operators, () -> over, thinks());
+        var ways = new ChaosClient.Settings(cluster::operators, () -> stopped, thinkTimeMax());
         return IntStream.range(0, CLIENTS)
-                .mapToObj(i -> new ChaosClient("c" + i, board, new Random(settings.seed() + i + 1), ways))
+                .mapToObj(i -> new ChaosClient("c" + i, recorder, new Random(settings.seed() + i + 1), ways))
                 .map(client -> Thread.ofPlatform().name("client").start(client))
                 .toList();
     }
 
-    // Returns a think time that keeps the run below {@link #PAST_SHOWN_MAX}. At most a third of the calls are
+    // Returns a think time that keeps the run below {@link #LISTED_HISTORY_MAX}. At most a third of the calls are
     // reservations, fewer than half of those succeed, and they are spread over ten seats.
-    private Duration thinks() {
-        double reservationsPerSecond =
-                (double) PAST_SHOWN_MAX * Board.SEATS / settings.lasts().toSeconds();
+    private Duration thinkTimeMax() {
+        double reservationsPerSecond = (double) LISTED_HISTORY_MAX
+                * HistoryRecorder.SEATS
+                / settings.duration().toSeconds();
         double callsPerSecondMax = reservationsPerSecond * 3;
         return Duration.ofMillis(Math.max(10L * settings.slowdown(), (long) (2000 * CLIENTS / callsPerSecondMax)));
     }
 
     private void awaitWrites() {
-        long before = board.writes();
+        long before = recorder.writeCount();
         await("writes go on after all is healed")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> board.writes() > before + 50);
+                .until(() -> recorder.writeCount() > before + 50);
     }
 
     private static void join(Thread thread) {
@@ -139,27 +141,33 @@ final class ChaosRun {
     }
 
     /** Reads the node's final reservations, and adds these reads to the history. */
-    private List<FinalState.Held> atTheEnd(RealNode node, NodeClient client) {
+    private List<FinalState.StoredBooking> readFinalState(RealNode node, NodeClient client) {
         var read = new FinalRead(node, client, Duration.ofSeconds(60));
-        var held = new ArrayList<FinalState.Held>();
-        for (int seat = 1; seat <= Board.SEATS; seat++) {
+        var held = new ArrayList<FinalState.StoredBooking>();
+        for (int seat = 1; seat <= HistoryRecorder.SEATS; seat++) {
             int number = seat;
             long start = System.nanoTime();
-            var answer = read.ask(new Asking.Question(seat, new Ask.Listing(), ""));
-            board.add(
-                    new Call("end", seat, start, System.nanoTime(), new Ask.Listing(), answer.told(), answer.index()));
-            Asking.all(client.within(Duration.ofSeconds(30)), seat)
-                    .forEach(booking -> held.add(new FinalState.Held(number, booking)));
+            var answer = read.send(new RequestSender.SeatCall(seat, new SeatOperation.ListActive(), ""));
+            recorder.add(new Call(
+                    "end",
+                    seat,
+                    start,
+                    System.nanoTime(),
+                    new SeatOperation.ListActive(),
+                    answer.result(),
+                    answer.index()));
+            RequestSender.listAll(client.withTimeout(Duration.ofSeconds(30)), seat)
+                    .forEach(booking -> held.add(new FinalState.StoredBooking(number, booking)));
         }
         return held;
     }
 
     private List<String> lines(
-            Trouble trouble, Checker.Verdict verdict, List<GetStatusResponse> views, List<String> counts) {
+            FaultScheduler trouble, Checker.Verdict verdict, List<GetStatusResponse> views, List<String> counts) {
         var lines = new ArrayList<String>();
         lines.add("seed: " + settings.seed());
-        lines.add("calls: " + board.calls() + ", of them writes answered: " + board.writes() + ", outcomes unknown: "
-                + board.unknown());
+        lines.add("calls: " + recorder.callCount() + ", of them writes answered: " + recorder.writeCount()
+                + ", outcomes unknown: " + recorder.unknownCount());
         lines.addAll(counts);
         lines.add("faults: " + trouble.counts());
         lines.add("entries: " + views.getFirst().getLastIndex() + ", state hash on all nodes: "

@@ -12,17 +12,17 @@ final class Checker {
 
     private Checker() {}
 
-    /** @param broken descriptions of the violations; empty if there are none */
-    record Verdict(int seats, int calls, List<String> broken) {
-        boolean isGood() {
-            return broken.isEmpty();
+    /** @param violations descriptions of the violations; empty if there are none */
+    record Verdict(int seats, int calls, List<String> violations) {
+        boolean isValid() {
+            return violations.isEmpty();
         }
 
         /** Returns the text that is printed at the end of a run. */
         String text() {
-            return isGood()
+            return isValid()
                     ? "linearizable (%d seats, %d calls), nothing lost, nothing doubled".formatted(seats, calls)
-                    : "VIOLATION\n" + String.join("\n", broken);
+                    : "VIOLATION\n" + String.join("\n", violations);
         }
     }
 
@@ -30,24 +30,24 @@ final class Checker {
      * @param horizon see {@link SeatModel}
      * @param ends each node's reservations after the cluster has healed
      */
-    static Verdict check(List<Call> history, long horizon, List<List<FinalState.Held>> ends) {
+    static Verdict check(List<Call> history, long horizon, List<List<FinalState.StoredBooking>> ends) {
         var broken = new ArrayList<String>();
         var seats = history.stream().collect(Collectors.groupingBy(Call::seat, TreeMap::new, Collectors.toList()));
         seats.forEach((seat, calls) -> {
-            switch (Search.of(calls, horizon)) {
-                case Search.Result.Fits() -> {}
-                case Search.Result.TooHard() ->
+            switch (LinearizabilitySearch.of(calls, horizon)) {
+                case LinearizabilitySearch.Result.Linearizable() -> {}
+                case LinearizabilitySearch.Result.Inconclusive() ->
                     broken.add("seat " + seat + ": too many orders to try, nothing is known");
-                case Search.Result.Wrong(List<Call> stuck) ->
-                    broken.add("seat " + seat + " is not linearizable:\n" + lines(Reduction.of(calls, horizon))
+                case LinearizabilitySearch.Result.Violation(List<Call> stuck) ->
+                    broken.add("seat " + seat + " is not linearizable:\n" + lines(HistoryShrinker.of(calls, horizon))
                             + "\nin the longest order found, one of these had to come next:\n" + lines(stuck));
             }
         });
-        broken.addAll(shortened("the log's order is not that of the calls", IndexOrder.broken(history)));
+        broken.addAll(shortened("the log's order is not that of the calls", IndexOrder.violations(history)));
         for (var end : ends) {
             var state = new FinalState(history, end);
             broken.addAll(shortened("acknowledged, but lost", state.lost()));
-            broken.addAll(shortened("doubled", state.doubled()));
+            broken.addAll(shortened("doubled", state.duplicated()));
         }
         return new Verdict(seats.size(), history.size(), List.copyOf(broken));
     }
@@ -63,7 +63,7 @@ final class Checker {
         long zero = calls.stream().mapToLong(Call::start).min().orElse(0);
         var sorted = calls.stream()
                 .sorted(Comparator.comparingLong(Call::start))
-                .map(call -> call.line(zero))
+                .map(call -> call.format(zero))
                 .toList();
         int left = Math.max(0, sorted.size() - LINES_MAX);
         return (left == 0 ? "" : "… " + left + " earlier calls\n")

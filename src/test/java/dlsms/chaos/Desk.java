@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import dlsms.chaos.Ledger.Item;
+import dlsms.chaos.DeskLedger.Item;
 import dlsms.process.RealNode;
 import dlsms.wire.v1.AddLoanPlacesRequest;
 import dlsms.wire.v1.BookingRules;
@@ -52,11 +52,11 @@ final class Desk {
     private static final int OFFER_MINUTES = 1_440;
 
     /** Longer than the two minutes for which a node backs off from a failing mail server. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    private final PatientCalls calls;
+    private final RetryingCalls calls;
     private final String staff;
     private final List<Integer> seats;
     private final List<Integer> lockers;
@@ -80,7 +80,7 @@ final class Desk {
     }
 
     /** Creates the branch with its seats, and people and a locker for each round. */
-    Desk(PatientCalls calls, String staff, int rounds) {
+    Desk(RetryingCalls calls, String staff, int rounds) {
         this.calls = calls;
         this.staff = staff;
         this.seats = Stream.generate(this::addSeat).limit(SEATS).toList();
@@ -90,15 +90,15 @@ final class Desk {
                 .setBranch(BRANCH)
                 .setOfferMinutes(OFFER_MINUTES)
                 .build();
-        ask(BookingRulesServiceGrpc::newBlockingStub, stub -> stub.setBookingRules(rules));
+        call(BookingRulesServiceGrpc::newBlockingStub, stub -> stub.setBookingRules(rules));
         // A cluster sends no emails for events from before its leader enabled messages.
-        await("messages are switched on").atMost(PATIENCE).until(this::sendsMessages);
+        await("messages are switched on").atMost(TIMEOUT).until(this::sendsMessages);
     }
 
     private int addSeat() {
         var request =
                 CreateSeatRequest.newBuilder().setBranch(BRANCH).setArea("Hall").build();
-        return ask(SeatServiceGrpc::newBlockingStub, stub -> stub.createSeat(request))
+        return call(SeatServiceGrpc::newBlockingStub, stub -> stub.createSeat(request))
                 .getId();
     }
 
@@ -110,9 +110,9 @@ final class Desk {
                 .setLabels(String.join(
                         ",", IntStream.range(0, rounds).mapToObj(i -> "L" + i).toList()))
                 .build();
-        ask(LoanServiceGrpc::newBlockingStub, stub -> stub.addLoanPlaces(add));
+        call(LoanServiceGrpc::newBlockingStub, stub -> stub.addLoanPlaces(add));
         var list = ListLoanPlacesRequest.newBuilder().setBranch(BRANCH).build();
-        return ask(LoanServiceGrpc::newBlockingStub, stub -> stub.listLoanPlaces(list)).getPlacesList().stream()
+        return call(LoanServiceGrpc::newBlockingStub, stub -> stub.listLoanPlaces(list)).getPlacesList().stream()
                 .map(LoanPlace::getId)
                 .toList();
     }
@@ -122,22 +122,22 @@ final class Desk {
         for (int round = 0; round < rounds; round++) {
             for (Person person : Person.values()) {
                 String id = person.studentId(round);
-                table.append(id + "," + id + "," + DueMails.address(id) + "\n");
+                table.append(id + "," + id + "," + ExpectedMails.address(id) + "\n");
             }
         }
         var request = ImportRequest.newBuilder()
                 .setFile(ByteString.copyFromUtf8(table.toString()))
                 .build();
-        var report = ask(
+        var report = call(
                 ImportServiceGrpc::newBlockingStub,
-                stub -> stub.withDeadlineAfter(PATIENCE).importUsers(request));
+                stub -> stub.withDeadlineAfter(TIMEOUT).importUsers(request));
         if (report.getProblemCount() > 0) {
             throw new IllegalStateException("the people were not imported: " + report.getProblemsList());
         }
     }
 
     private boolean sendsMessages() {
-        return ask(
+        return call(
                         MessageQueueServiceGrpc::newBlockingStub,
                         stub -> stub.listAnnouncements(ListAnnouncementsRequest.getDefaultInstance()))
                 .getSendsMessages();
@@ -151,25 +151,27 @@ final class Desk {
         return lockers.get(round);
     }
 
-    <S extends AbstractStub<S>, T> T ask(Function<Channel, S> service, Function<S, T> call) {
-        return calls.ask(staff, service, call);
+    <S extends AbstractStub<S>, T> T call(Function<Channel, S> service, Function<S, T> call) {
+        return calls.call(staff, service, call);
     }
 
     /** Waits until the due emails have arrived and the queue is empty. Returns a violation if that takes too long. */
     List<String> awaitMails(BooleanSupplier haveArrived) {
         try {
-            await().atMost(PATIENCE).pollInterval(POLL).until(() -> hurryMessages() && haveArrived.getAsBoolean());
+            await().atMost(TIMEOUT)
+                    .pollInterval(POLL_INTERVAL)
+                    .until(() -> retryMessagesNow() && haveArrived.getAsBoolean());
             return List.of();
         } catch (ConditionTimeoutException e) {
-            return List.of("the emails were not all sent after " + PATIENCE + "; the queue: " + waitingMessages());
+            return List.of("the emails were not all sent after " + TIMEOUT + "; the queue: " + waitingMessages());
         }
     }
 
     /** Skips the retry backoff of queued messages, which lasts a minute or more. Returns whether the queue is empty. */
-    private boolean hurryMessages() {
+    private boolean retryMessagesNow() {
         var waiting = waitingMessages();
         if (waiting.getMessagesList().stream().anyMatch(message -> message.getAttempts() > 0)) {
-            ask(
+            call(
                     MessageQueueServiceGrpc::newBlockingStub,
                     stub -> stub.retryMessages(RetryMessagesRequest.getDefaultInstance()));
         }
@@ -177,13 +179,13 @@ final class Desk {
     }
 
     private ListWaitingMessagesResponse waitingMessages() {
-        return ask(
+        return call(
                 MessageQueueServiceGrpc::newBlockingStub,
                 stub -> stub.listWaitingMessages(ListWaitingMessagesRequest.getDefaultInstance()));
     }
 
     /** Returns the open reservations, the waitlist and the loans of the branch, by node id. */
-    SortedMap<String, List<Item>> heldByEachNode() {
+    SortedMap<String, List<Item>> itemsByNode() {
         var held = new TreeMap<String, List<Item>>();
         for (RealNode node : calls.nodes()) {
             var reserved = seats.stream().flatMap(seat -> reservations(node, seat));
@@ -200,7 +202,7 @@ final class Desk {
                 .setSeatId(seat)
                 .setPageSize(PAGE_SIZE)
                 .build();
-        var page = calls.ask(
+        var page = calls.call(
                 () -> node, staff, ReservationServiceGrpc::newBlockingStub, stub -> stub.listSeatReservations(request));
         return page.getReservationsList().stream()
                 .map(each -> new Item.Reserved(
@@ -215,7 +217,7 @@ final class Desk {
                 .setBranch(BRANCH)
                 .setPageSize(PAGE_SIZE)
                 .build();
-        var page = calls.ask(
+        var page = calls.call(
                 () -> node, staff, WaitlistServiceGrpc::newBlockingStub, stub -> stub.listBranchWaitlist(request));
         return page.getEntriesList().stream()
                 .map(each -> new Item.Waiting(
@@ -231,7 +233,7 @@ final class Desk {
                 .setFilter(ListLoansRequest.Filter.ALL)
                 .setPageSize(PAGE_SIZE)
                 .build();
-        var page = calls.ask(() -> node, staff, LoanServiceGrpc::newBlockingStub, stub -> stub.listLoans(request));
+        var page = calls.call(() -> node, staff, LoanServiceGrpc::newBlockingStub, stub -> stub.listLoans(request));
         return page.getLoansList().stream()
                 .map(each -> new Item.Lent(
                         each.getId(),

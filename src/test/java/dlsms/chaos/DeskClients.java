@@ -2,9 +2,9 @@ package dlsms.chaos;
 
 import com.google.protobuf.util.Timestamps;
 import dlsms.chaos.Desk.Person;
-import dlsms.chaos.DueMails.Topic;
-import dlsms.chaos.Ledger.Item;
-import dlsms.chaos.Ledger.Step;
+import dlsms.chaos.DeskLedger.Item;
+import dlsms.chaos.DeskLedger.Step;
+import dlsms.chaos.ExpectedMails.Topic;
 import dlsms.wire.v1.CancelReservationRequest;
 import dlsms.wire.v1.CreateLoanRequest;
 import dlsms.wire.v1.CreateReservationRequest;
@@ -39,16 +39,16 @@ import java.util.stream.Stream;
 final class DeskClients {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
     private static final long HOUR_SECONDS = 3_600;
-    private static final int DAYS_AWAY = 3;
+    private static final int OFFSET_DAYS = 3;
     private static final int LOAN_DAYS = 90;
     private static final int EXTENSION_DAYS = 30;
 
     private final Desk desk;
-    private final Ledger ledger;
-    private final DueMails mails;
+    private final DeskLedger ledger;
+    private final ExpectedMails mails;
     private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
-    DeskClients(Desk desk, Ledger ledger, DueMails mails) {
+    DeskClients(Desk desk, DeskLedger ledger, ExpectedMails mails) {
         this.desk = desk;
         this.ledger = ledger;
         this.mails = mails;
@@ -90,14 +90,14 @@ final class DeskClients {
 
         var leave =
                 DeleteWaitlistEntryRequest.newBuilder().setEntryId(first.id()).build();
-        desk.ask(WaitlistServiceGrpc::newBlockingStub, stub -> stub.deleteWaitlistEntry(leave));
-        acknowledged(Step.LEFT_WAITLIST, first.studentId(), Topic.TAKEN_OFF_WAITLIST);
+        desk.call(WaitlistServiceGrpc::newBlockingStub, stub -> stub.deleteWaitlistEntry(leave));
+        recordAcknowledged(Step.LEFT_WAITLIST, first.studentId(), Topic.TAKEN_OFF_WAITLIST);
 
         var cancel = CancelReservationRequest.newBuilder()
                 .setReservationId(held.id())
                 .build();
-        desk.ask(ReservationServiceGrpc::newBlockingStub, stub -> stub.cancelReservation(cancel));
-        acknowledged(Step.CANCELLED, held.studentId(), Topic.CANCELLED);
+        desk.call(ReservationServiceGrpc::newBlockingStub, stub -> stub.cancelReservation(cancel));
+        recordAcknowledged(Step.CANCELLED, held.studentId(), Topic.CANCELLED);
         mails.add(second.studentId(), Topic.SEAT_FREE);
         ledger.expect(new Item.Waiting(second.id(), second.studentId(), hour, true));
         ledger.expect(third);
@@ -128,23 +128,23 @@ final class DeskClients {
                 .setLoanId(loan)
                 .setKey("K" + round)
                 .build();
-        desk.ask(LoanServiceGrpc::newBlockingStub, stub -> stub.handOverKey(handOver));
-        acknowledged(Step.KEY_GIVEN, race.winner(), Topic.KEY_GIVEN);
+        desk.call(LoanServiceGrpc::newBlockingStub, stub -> stub.handOverKey(handOver));
+        recordAcknowledged(Step.KEY_GIVEN, race.winner(), Topic.KEY_GIVEN);
 
         var extend = ExtendLoanRequest.newBuilder().setLoanId(loan).build();
-        desk.ask(LoanServiceGrpc::newBlockingStub, stub -> stub.extendLoan(extend));
-        acknowledged(Step.EXTENDED, race.winner(), Topic.EXTENDED);
+        desk.call(LoanServiceGrpc::newBlockingStub, stub -> stub.extendLoan(extend));
+        recordAcknowledged(Step.EXTENDED, race.winner(), Topic.EXTENDED);
 
         var takeBack = TakeKeyBackRequest.newBuilder().setLoanId(loan).build();
-        desk.ask(LoanServiceGrpc::newBlockingStub, stub -> stub.takeKeyBack(takeBack));
-        acknowledged(Step.KEY_RETURNED, race.winner(), Topic.KEY_RETURNED);
+        desk.call(LoanServiceGrpc::newBlockingStub, stub -> stub.takeKeyBack(takeBack));
+        recordAcknowledged(Step.KEY_RETURNED, race.winner(), Topic.KEY_RETURNED);
 
         String lastDay = today.plusDays(LOAN_DAYS + EXTENSION_DAYS).toString();
         ledger.expect(new Item.Lent(loan, race.winner(), locker, lastDay, Loan.KeyState.RETURNED));
     }
 
     private Span hour(int round) {
-        long start = today.plusDays(DAYS_AWAY).atStartOfDay(ZoneOffset.UTC).toEpochSecond() + round * HOUR_SECONDS;
+        long start = today.plusDays(OFFSET_DAYS).atStartOfDay(ZoneOffset.UTC).toEpochSecond() + round * HOUR_SECONDS;
         return new Span(start, start + HOUR_SECONDS);
     }
 
@@ -155,8 +155,8 @@ final class DeskClients {
                 .setStartTime(Timestamps.fromSeconds(span.start()))
                 .setEndTime(Timestamps.fromSeconds(span.end()))
                 .build();
-        var made = desk.ask(ReservationServiceGrpc::newBlockingStub, stub -> stub.createReservation(request));
-        acknowledged(Step.RESERVED, studentId, Topic.RESERVED);
+        var made = desk.call(ReservationServiceGrpc::newBlockingStub, stub -> stub.createReservation(request));
+        recordAcknowledged(Step.RESERVED, studentId, Topic.RESERVED);
         return new Item.Reserved(made.getId(), studentId, seat, span);
     }
 
@@ -167,7 +167,7 @@ final class DeskClients {
                 .setDesiredTime(Timestamps.fromSeconds(span.start()))
                 .setDesiredEndTime(Timestamps.fromSeconds(span.end()))
                 .build();
-        var entry = desk.ask(WaitlistServiceGrpc::newBlockingStub, stub -> stub.createWaitlistEntry(request));
+        var entry = desk.call(WaitlistServiceGrpc::newBlockingStub, stub -> stub.createWaitlistEntry(request));
         ledger.count(Step.JOINED_WAITLIST);
         return new Item.Waiting(entry.getId(), studentId, span, false);
     }
@@ -177,8 +177,8 @@ final class DeskClients {
                 .setReservationId(from.id())
                 .setSeatId(seat)
                 .build();
-        var moved = desk.ask(ReservationServiceGrpc::newBlockingStub, stub -> stub.moveReservation(request));
-        acknowledged(Step.MOVED, from.studentId(), Topic.MOVED);
+        var moved = desk.call(ReservationServiceGrpc::newBlockingStub, stub -> stub.moveReservation(request));
+        recordAcknowledged(Step.MOVED, from.studentId(), Topic.MOVED);
         return new Item.Reserved(moved.getId(), from.studentId(), seat, from.span());
     }
 
@@ -187,16 +187,16 @@ final class DeskClients {
         var request = CreateLoanRequest.newBuilder()
                 .setPlaceId(locker)
                 .setUser("student:" + studentId)
-                .setFirstDay(today.minusDays(DAYS_AWAY).toString())
+                .setFirstDay(today.minusDays(OFFSET_DAYS).toString())
                 .setLastDay(today.plusDays(LOAN_DAYS).toString())
                 .setExtensionDays(EXTENSION_DAYS)
                 .build();
-        var loan = desk.ask(LoanServiceGrpc::newBlockingStub, stub -> stub.createLoan(request));
-        acknowledged(Step.LENT, studentId, Topic.LENT);
+        var loan = desk.call(LoanServiceGrpc::newBlockingStub, stub -> stub.createLoan(request));
+        recordAcknowledged(Step.LENT, studentId, Topic.LENT);
         return loan.getId();
     }
 
-    private void acknowledged(Step step, String studentId, Topic topic) {
+    private void recordAcknowledged(Step step, String studentId, Topic topic) {
         ledger.count(step);
         mails.add(studentId, topic);
     }
@@ -220,7 +220,7 @@ final class DeskClients {
         try {
             return Optional.of(write.apply(contender));
         } catch (StatusRuntimeException e) {
-            if (!Wire.reason(e).equals(refusal)) {
+            if (!ApiConversions.reason(e).equals(refusal)) {
                 throw e;
             }
             return Optional.empty();

@@ -18,18 +18,18 @@ enum Fault {
     HANGING_SYNC("its disk's syncs don't return"),
     CLOCK("its wall clock jumps by up to an hour, either way");
 
-    private final String meaning;
+    private final String description;
 
     Fault(String meaning) {
-        this.meaning = meaning;
+        this.description = meaning;
     }
 
-    String meaning() {
-        return meaning;
+    String description() {
+        return description;
     }
 
     /** Returns whether the fault makes the node unavailable, so that only a minority may have it at a time. */
-    boolean weakens() {
+    boolean makesUnavailable() {
         return switch (this) {
             case TRANSFER, CLOCK -> false;
             case KILL, PAUSE, CUT, CUT_IN, CUT_OUT, CUT_SOME -> true;
@@ -41,16 +41,16 @@ enum Fault {
     /**
      * Returns whether the node loses its data and can't vote until it has caught up. Allowed for one node at a time.
      */
-    boolean forgets() {
+    boolean losesData() {
         return this == EMPTY_DISK || this == REPLACE;
     }
 
-    boolean isPossible(Site site) {
+    boolean isPossible(ChaosEnvironment site) {
         return switch (this) {
             case KILL, PAUSE, EMPTY_DISK, TRANSFER, REPLACE -> true;
             case CUT, CUT_IN, CUT_OUT, CUT_SOME -> site.network().isPresent();
             case FULL_DISK, NO_SPACE -> site.hasDisks();
-            case FAILING_SYNC, FAILING_WRITE, HANGING_SYNC, CLOCK -> site.hasKnobs();
+            case FAILING_SYNC, FAILING_WRITE, HANGING_SYNC, CLOCK -> site.hasSyscallFaults();
         };
     }
 }

@@ -19,7 +19,7 @@ record FinalRead(RealNode node, NodeClient client, Duration timeout) {
     private static final int LOG_LINES = 12;
 
     /** Repeats the request until it is answered. The evidence is in the exception, because CI keeps little else. */
-    Asking.Answer ask(Asking.Question question) {
+    RequestSender.Answer send(RequestSender.SeatCall question) {
         List<String> failures = new CopyOnWriteArrayList<>();
         try {
             return await("an answer at the end")
@@ -35,9 +35,9 @@ record FinalRead(RealNode node, NodeClient client, Duration timeout) {
         }
     }
 
-    private Asking.Answer attempt(Asking.Question question, List<String> failures) {
+    private RequestSender.Answer attempt(RequestSender.SeatCall question, List<String> failures) {
         try {
-            return Asking.ask(client, question);
+            return RequestSender.send(client, question);
         } catch (StatusRuntimeException e) {
             // The timeout interrupts the last attempt, whose status says nothing about the node.
             if (!(e.getCause() instanceof InterruptedException)) {
@@ -49,12 +49,12 @@ record FinalRead(RealNode node, NodeClient client, Duration timeout) {
 
     // A listing needs a read index and then a disk read on a virtual thread, so each is also tried alone.
     private String diagnosis() {
-        var probing = client.within(PROBE_TIMEOUT);
+        var probing = client.withTimeout(PROBE_TIMEOUT);
         long now = Instant.now().getEpochSecond();
-        var free = new Asking.Question(1, new Ask.Free(new Span(now, now + 3_600)), "");
+        var free = new RequestSender.SeatCall(1, new SeatOperation.CheckAvailability(new Span(now, now + 3_600)), "");
         return String.join(
                 "\n",
-                "linearizable read from memory: " + probe(() -> Asking.ask(probing, free)),
+                "linearizable read from memory: " + probe(() -> RequestSender.send(probing, free)),
                 "local read from disk: " + probe(() -> probing.tail(1).size() + " entry"),
                 "status: "
                         + probe(() ->
@@ -73,7 +73,7 @@ record FinalRead(RealNode node, NodeClient client, Duration timeout) {
 
     private static String describe(RuntimeException error) {
         return error instanceof StatusRuntimeException status
-                ? (status.getMessage() + " " + Wire.reason(status)).strip()
+                ? (status.getMessage() + " " + ApiConversions.reason(status)).strip()
                 : error.toString();
     }
 }

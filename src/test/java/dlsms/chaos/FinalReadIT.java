@@ -17,9 +17,9 @@ class FinalReadIT {
         try (var cluster = RealCluster.start("final-read", 1, List.of("--sample-data"))) {
             var node = cluster.node(0);
             var read = new FinalRead(node, cluster.operator(node), Duration.ofSeconds(10));
-            var unknownReservation = new Asking.Question(1, new Ask.Look(Integer.MAX_VALUE), "");
+            var unknownReservation = new RequestSender.SeatCall(1, new SeatOperation.Get(Integer.MAX_VALUE), "");
 
-            assertThatThrownBy(() -> read.ask(unknownReservation))
+            assertThatThrownBy(() -> read.send(unknownReservation))
                     .hasMessageContainingAll(
                             "n1 did not answer",
                             "last status: NOT_FOUND",

@@ -14,39 +14,39 @@ import java.util.Set;
  * applied more often than it was requested. It does not check ordering.
  */
 final class FinalState {
-    private final Map<Integer, Held> held = new HashMap<>();
+    private final Map<Integer, StoredBooking> stored = new HashMap<>();
     private final Map<SeatStart, Integer> unexplained = new HashMap<>();
-    private final Map<Integer, Ask.Reserve> made = new HashMap<>();
+    private final Map<Integer, SeatOperation.Reserve> acknowledged = new HashMap<>();
     private final Set<Integer> cancelled = new HashSet<>();
     private final Set<Integer> perhapsCancelled = new HashSet<>();
     private final Set<Integer> checkedIn = new HashSet<>();
     private final Map<Integer, Set<Long>> ends = new HashMap<>();
     private final List<String> lost = new ArrayList<>();
-    private final List<String> doubled = new ArrayList<>();
+    private final List<String> duplicated = new ArrayList<>();
 
     /** A reservation that a node holds, whatever its status. */
-    record Held(int seat, Booking booking) {}
+    record StoredBooking(int seat, Booking booking) {}
 
     /** Identifies a reservation by seat and start, because only its end can change. */
     private record SeatStart(int seat, long start) {
-        static SeatStart of(Held held) {
+        static SeatStart of(StoredBooking held) {
             return new SeatStart(held.seat(), held.booking().span().start());
         }
     }
 
     /** @param atTheEnd the node's final reservations for all seats in {@code history} */
-    FinalState(List<Call> history, List<Held> atTheEnd) {
+    FinalState(List<Call> history, List<StoredBooking> atTheEnd) {
         for (var each : atTheEnd) {
-            if (held.put(each.booking().id(), each) != null) {
-                doubled.add("two reservations have one number: " + each);
+            if (stored.put(each.booking().id(), each) != null) {
+                duplicated.add("two reservations have one number: " + each);
             }
             unexplained.merge(SeatStart.of(each), 1, Integer::sum);
         }
-        history.forEach(this::note);
+        history.forEach(this::recordCall);
         history.forEach(this::compare);
         unexplained.forEach((place, times) -> {
             if (times > 0) {
-                doubled.add(place + " is there " + times + " more times than it was asked for");
+                duplicated.add(place + " is there " + times + " more times than it was asked for");
             }
         });
     }
@@ -57,60 +57,64 @@ final class FinalState {
     }
 
     /** Returns the reservations that were never requested, or whose id was given to two clients. */
-    List<String> doubled() {
-        return doubled;
+    List<String> duplicated() {
+        return duplicated;
     }
 
-    private void note(Call call) {
-        boolean done = call.told() instanceof Told.Done;
-        if (call.ask() instanceof Ask.Reserve(Span span)) {
-            if (call.told() instanceof Told.Reserved || !call.told().isKnown()) {
+    private void recordCall(Call call) {
+        boolean done = call.result() instanceof OperationResult.Done;
+        if (call.operation() instanceof SeatOperation.Reserve(Span span)) {
+            if (call.result() instanceof OperationResult.Reserved
+                    || !call.result().isKnown()) {
                 unexplained.computeIfPresent(new SeatStart(call.seat(), span.start()), (place, times) -> times - 1);
             }
-        } else if (call.ask() instanceof Ask.Cancel(int id)) {
+        } else if (call.operation() instanceof SeatOperation.Cancel(int id)) {
             perhapsCancelled.add(id);
             if (done) {
                 cancelled.add(id);
             }
-        } else if (call.ask() instanceof Ask.CheckIn(int id) && done) {
+        } else if (call.operation() instanceof SeatOperation.CheckIn(int id) && done) {
             checkedIn.add(id);
-        } else if (call.ask() instanceof Ask.ChangeEnd(int id, long end)
-                && (done || !call.told().isKnown())) {
+        } else if (call.operation() instanceof SeatOperation.ChangeEnd(int id, long end)
+                && (done || !call.result().isKnown())) {
             ends.computeIfAbsent(id, any -> new HashSet<>()).add(end);
         }
     }
 
     private void compare(Call call) {
-        if (call.ask() instanceof Ask.Reserve(Span span) && call.told() instanceof Told.Reserved(int id)) {
-            if (made.put(id, new Ask.Reserve(span)) != null) {
-                doubled.add("number " + id + " was given to two callers");
+        if (call.operation() instanceof SeatOperation.Reserve(Span span)
+                && call.result() instanceof OperationResult.Reserved(int id)) {
+            if (acknowledged.put(id, new SeatOperation.Reserve(span)) != null) {
+                duplicated.add("number " + id + " was given to two callers");
             }
-            var found = Optional.ofNullable(held.get(id));
-            if (!found.map(each -> isOf(each, call.seat(), span)).orElse(false)) {
+            var found = Optional.ofNullable(stored.get(id));
+            if (!found.map(each -> matches(each, call.seat(), span)).orElse(false)) {
                 lost.add("number " + id + " is " + found + ", but was acknowledged for seat " + call.seat() + ", "
                         + span);
             }
         }
-        held(call).filter(each -> !mayBe(each.booking())).ifPresent(each -> lost.add(each + " after " + call.line(0)));
+        stored(call)
+                .filter(each -> !isStatusPossible(each.booking()))
+                .ifPresent(each -> lost.add(each + " after " + call.format(0)));
     }
 
-    private boolean isOf(Held found, int seat, Span span) {
+    private boolean matches(StoredBooking found, int seat, Span span) {
         long end = found.booking().span().end();
         return SeatStart.of(found).equals(new SeatStart(seat, span.start()))
                 && (end == span.end()
                         || ends.getOrDefault(found.booking().id(), Set.of()).contains(end));
     }
 
-    private Optional<Held> held(Call call) {
-        if (call.told() instanceof Told.Reserved(int id)) {
-            return Optional.ofNullable(held.get(id));
+    private Optional<StoredBooking> stored(Call call) {
+        if (call.result() instanceof OperationResult.Reserved(int id)) {
+            return Optional.ofNullable(stored.get(id));
         }
-        return call.told() instanceof Told.Done && call.ask() instanceof Ask.Cancel(int id)
-                ? Optional.ofNullable(held.get(id))
+        return call.result() instanceof OperationResult.Done && call.operation() instanceof SeatOperation.Cancel(int id)
+                ? Optional.ofNullable(stored.get(id))
                 : Optional.empty();
     }
 
-    private boolean mayBe(Booking booking) {
+    private boolean isStatusPossible(Booking booking) {
         if (cancelled.contains(booking.id())) {
             return booking.status() == Status.CANCELLED;
         }

@@ -14,7 +14,7 @@ final class IndexOrder {
     private IndexOrder() {}
 
     /** Returns one line for each call that is out of order. */
-    static List<String> broken(List<Call> history) {
+    static List<String> violations(List<Call> history) {
         var found = new ArrayList<String>();
         var entries = new HashMap<Long, Call>();
         var answered = new PriorityQueue<>(Comparator.comparingLong(Call::end));
@@ -24,12 +24,12 @@ final class IndexOrder {
                 newest = Math.max(newest, answered.poll().index());
             }
             answered.add(call);
-            boolean writes = call.ask().writes();
+            boolean writes = call.operation().isWrite();
             if (call.index() < newest || writes && call.index() == newest) {
-                found.add("began after an answer at index " + newest + ": " + call.line(0));
+                found.add("began after an answer at index " + newest + ": " + call.format(0));
             }
             if (writes && entries.put(call.index(), call) != null) {
-                found.add("another write has the same entry: " + call.line(0));
+                found.add("another write has the same entry: " + call.format(0));
             }
         }
         return found;

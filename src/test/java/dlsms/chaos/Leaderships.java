@@ -18,15 +18,16 @@ final class Leaderships {
      * Returns the log line of each leader that stepped down although nobody else had been elected. That also happens
      * when a busy machine delays the followers or the disk, so only a measurement on an idle machine may expect none.
      */
-    static List<String> givenUp(RealCluster cluster) {
+    static List<String> unforcedStepDowns(RealCluster cluster) {
         return cluster.nodes().stream()
-                .flatMap(node ->
-                        givenUp(node.tailOfLog(Integer.MAX_VALUE).lines().toList()).stream())
+                .flatMap(node -> unforcedStepDowns(
+                        node.tailOfLog(Integer.MAX_VALUE).lines().toList())
+                        .stream())
                 .toList();
     }
 
     /** @param log the log lines of one node */
-    static List<String> givenUp(List<String> log) {
+    static List<String> unforcedStepDowns(List<String> log) {
         var found = new ArrayList<String>();
         String leads = "";
         for (String line : log) {

@@ -16,15 +16,15 @@ class LeadershipsTest {
     void leaderThatStepsDownWithinItsTermIsReported() {
         String end = role("FOLLOWER", "none", 4);
 
-        assertThat(Leaderships.givenUp(List.of(role("CANDIDATE", "none", 4), role("LEADER", "n2", 4), end)))
+        assertThat(Leaderships.unforcedStepDowns(List.of(role("CANDIDATE", "none", 4), role("LEADER", "n2", 4), end)))
                 .containsExactly(end);
     }
 
     @Test
     void leaderThatIsReplacedOrRestartedIsNotReported() {
-        assertThat(Leaderships.givenUp(List.of(role("LEADER", "n2", 4), role("FOLLOWER", "none", 5))))
+        assertThat(Leaderships.unforcedStepDowns(List.of(role("LEADER", "n2", 4), role("FOLLOWER", "none", 5))))
                 .isEmpty();
-        assertThat(Leaderships.givenUp(List.of(
+        assertThat(Leaderships.unforcedStepDowns(List.of(
                         role("LEADER", "n2", 4), "event=starting node=n2 data=x", role("PRE_CANDIDATE", "none", 4))))
                 .isEmpty();
     }

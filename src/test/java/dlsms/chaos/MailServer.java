@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A real SMTP server on a free port that keeps all emails, including repeated ones. */
 final class MailServer implements AutoCloseable {
-    private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * GreenMail's threads inherit this group. One of them throws when a node is killed in the middle of an email, and
@@ -37,11 +37,11 @@ final class MailServer implements AutoCloseable {
 
     private static GreenMail start(String host) {
         var setup = new ServerSetup(0, host, ServerSetup.PROTOCOL_SMTP);
-        setup.setServerStartupTimeout(STARTS_WITHIN.toMillis());
+        setup.setServerStartupTimeout(STARTUP_TIMEOUT.toMillis());
         var server = new GreenMail(setup);
         server.start();
         // With a single mailbox, concurrent deliveries don't race to create one.
-        GreenMailUser everybody = server.setUser("all@" + DueMails.DOMAIN, "unused");
+        GreenMailUser everybody = server.setUser("all@" + ExpectedMails.DOMAIN, "unused");
         server.getUserManager().setMessageDeliveryHandler((message, recipient) -> everybody);
         return server;
     }

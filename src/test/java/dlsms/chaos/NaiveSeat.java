@@ -8,85 +8,87 @@ import java.util.Optional;
 
 /** A simple reference model of a seat, based on linear search. Used to generate histories and to cross-check them. */
 final class NaiveSeat {
-    private final List<Booking> all = new ArrayList<>();
+    private final List<Booking> bookings = new ArrayList<>();
 
     NaiveSeat() {}
 
     NaiveSeat(NaiveSeat other) {
-        all.addAll(other.all);
+        bookings.addAll(other.bookings);
     }
 
     /** @param number the id for the reservation, if the request creates one */
-    Told answer(Ask ask, int number) {
+    OperationResult answer(SeatOperation ask, int number) {
         return switch (ask) {
-            case Ask.Reserve(Span span) -> {
-                var taken = first(span);
+            case SeatOperation.Reserve(Span span) -> {
+                var taken = firstOverlapping(span);
                 if (taken.isPresent()) {
-                    yield new Told.Taken(taken.get().span());
+                    yield new OperationResult.Taken(taken.get().span());
                 }
-                all.add(new Booking(number, span, Status.CONFIRMED));
-                yield new Told.Reserved(number);
+                bookings.add(new Booking(number, span, Status.CONFIRMED));
+                yield new OperationResult.Reserved(number);
             }
-            case Ask.Cancel(int id) -> change(id, Status.CANCELLED);
-            case Ask.CheckIn(int id) -> checkIn(id);
-            case Ask.ChangeEnd(int id, long end) -> changeEnd(id, end);
-            case Ask.Look(int id) -> named(id).<Told>map(Told.Seen::new).orElseGet(Told.Absent::new);
-            case Ask.Free(Span span) -> new Told.Available(first(span).isEmpty());
-            case Ask.Listing() ->
-                new Told.Held(all.stream()
-                        .filter(each -> each.status().holds())
+            case SeatOperation.Cancel(int id) -> change(id, Status.CANCELLED);
+            case SeatOperation.CheckIn(int id) -> checkIn(id);
+            case SeatOperation.ChangeEnd(int id, long end) -> changeEnd(id, end);
+            case SeatOperation.Get(int id) ->
+                find(id).<OperationResult>map(OperationResult.Found::new).orElseGet(OperationResult.NotFound::new);
+            case SeatOperation.CheckAvailability(Span span) ->
+                new OperationResult.Available(firstOverlapping(span).isEmpty());
+            case SeatOperation.ListActive() ->
+                new OperationResult.ActiveBookings(bookings.stream()
+                        .filter(each -> each.status().occupiesSeat())
                         .sorted(Comparator.comparing(Booking::span))
                         .toList());
         };
     }
 
-    private Optional<Booking> first(Span span) {
-        return all.stream()
-                .filter(each -> each.status().holds() && each.span().meets(span))
+    private Optional<Booking> firstOverlapping(Span span) {
+        return bookings.stream()
+                .filter(each -> each.status().occupiesSeat() && each.span().overlaps(span))
                 .min(Comparator.comparing(Booking::span));
     }
 
-    private Optional<Booking> named(int id) {
-        return all.stream().filter(each -> each.id() == id).findFirst();
+    private Optional<Booking> find(int id) {
+        return bookings.stream().filter(each -> each.id() == id).findFirst();
     }
 
-    private Told change(int id, Status status) {
-        var found = named(id);
+    private OperationResult change(int id, Status status) {
+        var found = find(id);
         if (found.isEmpty()) {
-            return new Told.Absent();
+            return new OperationResult.NotFound();
         }
-        if (!found.get().status().holds()) {
-            return new Told.Wrong(found.get().status());
+        if (!found.get().status().occupiesSeat()) {
+            return new OperationResult.WrongStatus(found.get().status());
         }
-        all.set(all.indexOf(found.get()), found.get().as(status));
-        return new Told.Done();
+        bookings.set(bookings.indexOf(found.get()), found.get().withStatus(status));
+        return new OperationResult.Done();
     }
 
-    private Told changeEnd(int id, long end) {
-        var found = named(id);
+    private OperationResult changeEnd(int id, long end) {
+        var found = find(id);
         if (found.isEmpty()) {
-            return new Told.Absent();
+            return new OperationResult.NotFound();
         }
-        if (!found.get().status().holds()) {
-            return new Told.Wrong(found.get().status());
+        if (!found.get().status().occupiesSeat()) {
+            return new OperationResult.WrongStatus(found.get().status());
         }
         long before = found.get().span().end();
-        var taken = end > before ? first(new Span(before, end)) : Optional.<Booking>empty();
+        var taken = end > before ? firstOverlapping(new Span(before, end)) : Optional.<Booking>empty();
         if (taken.isPresent()) {
-            return new Told.Taken(taken.get().span());
+            return new OperationResult.Taken(taken.get().span());
         }
-        all.set(all.indexOf(found.get()), found.get().until(end));
-        return new Told.Done();
+        bookings.set(bookings.indexOf(found.get()), found.get().withEnd(end));
+        return new OperationResult.Done();
     }
 
     /** Always refuses the check-in, because no reservation in this model has started. */
-    private Told checkIn(int id) {
-        var found = named(id);
+    private OperationResult checkIn(int id) {
+        var found = find(id);
         if (found.isEmpty()) {
-            return new Told.Absent();
+            return new OperationResult.NotFound();
         }
         return found.get().status() == Status.CONFIRMED
-                ? new Told.TooEarly()
-                : new Told.Wrong(found.get().status());
+                ? new OperationResult.TooEarly()
+                : new OperationResult.WrongStatus(found.get().status());
     }
 }

@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
  * packets to an unused MAC address, so they are dropped silently. Not thread-safe.
  */
 final class Network implements AutoCloseable {
-    private static final String MARK = "dlc";
-    private static final String NOBODY = "02:00:00:00:00:fe";
+    private static final String NAME_PREFIX = "dlc";
+    private static final String UNUSED_MAC_ADDRESS = "02:00:00:00:00:fe";
 
-    private final String name = MARK + ProcessHandle.current().pid();
+    private final String name = NAME_PREFIX + ProcessHandle.current().pid();
     private final String subnet;
     private final int size;
 
@@ -26,7 +26,7 @@ final class Network implements AutoCloseable {
 
     /** Returns whether this process may create network namespaces. */
     static boolean isAvailable() {
-        var probe = MARK + ProcessHandle.current().pid() + "p";
+        var probe = NAME_PREFIX + ProcessHandle.current().pid() + "p";
         boolean works = ip("netns", "add", probe).exitCode() == 0;
         works = works && ip("link", "add", probe, "type", "bridge").exitCode() == 0;
         ip("link", "del", probe);
@@ -42,20 +42,20 @@ final class Network implements AutoCloseable {
     }
 
     private void build() {
-        must("link", "add", name, "type", "bridge");
-        must("addr", "add", bridgeHost() + "/24", "dev", name);
-        must("link", "set", name, "up");
+        ipOrFail("link", "add", name, "type", "bridge");
+        ipOrFail("addr", "add", bridgeHost() + "/24", "dev", name);
+        ipOrFail("link", "set", name, "up");
         for (int i = 0; i < size; i++) {
-            must("netns", "add", space(i));
-            must("link", "add", name + "v" + i, "type", "veth", "peer", "name", "eth0", "netns", space(i));
-            must("link", "set", name + "v" + i, "master", name, "up");
-            must("-n", space(i), "addr", "add", host(i) + "/24", "dev", "eth0");
-            must("-n", space(i), "link", "set", "eth0", "up");
-            must("-n", space(i), "link", "set", "lo", "up");
+            ipOrFail("netns", "add", namespace(i));
+            ipOrFail("link", "add", name + "v" + i, "type", "veth", "peer", "name", "eth0", "netns", namespace(i));
+            ipOrFail("link", "set", name + "v" + i, "master", name, "up");
+            ipOrFail("-n", namespace(i), "addr", "add", host(i) + "/24", "dev", "eth0");
+            ipOrFail("-n", namespace(i), "link", "set", "eth0", "up");
+            ipOrFail("-n", namespace(i), "link", "set", "lo", "up");
         }
     }
 
-    private String space(int node) {
+    private String namespace(int node) {
         return name + "n" + node;
     }
 
@@ -70,16 +70,27 @@ final class Network implements AutoCloseable {
 
     /** Returns the command prefix that runs a command in the node's namespace. */
     List<String> prefix(int node) {
-        return List.of("ip", "netns", "exec", space(node));
+        return List.of("ip", "netns", "exec", namespace(node));
     }
 
     /** Drops all packets that {@code from} sends to {@code to}. */
     void cut(int from, int to) {
-        must("-n", space(from), "neigh", "replace", host(to), "lladdr", NOBODY, "dev", "eth0", "nud", "permanent");
+        ipOrFail(
+                "-n",
+                namespace(from),
+                "neigh",
+                "replace",
+                host(to),
+                "lladdr",
+                UNUSED_MAC_ADDRESS,
+                "dev",
+                "eth0",
+                "nud",
+                "permanent");
     }
 
     void heal(int from, int to) {
-        ip("-n", space(from), "neigh", "del", host(to), "dev", "eth0");
+        ip("-n", namespace(from), "neigh", "del", host(to), "dev", "eth0");
     }
 
     /** Returns all nodes except the given one. */
@@ -89,7 +100,7 @@ final class Network implements AutoCloseable {
 
     @Override
     public void close() {
-        IntStream.range(0, size).forEach(i -> ip("netns", "del", space(i)));
+        IntStream.range(0, size).forEach(i -> ip("netns", "del", namespace(i)));
         ip("link", "del", name);
     }
 
@@ -111,11 +122,11 @@ final class Network implements AutoCloseable {
     }
 
     private static boolean isLeftOver(String found) {
-        var digits = found.replaceAll("^" + MARK + "(\\d+).*", "$1");
+        var digits = found.replaceAll("^" + NAME_PREFIX + "(\\d+).*", "$1");
         return !digits.equals(found) && ProcessHandle.of(Long.parseLong(digits)).isEmpty();
     }
 
-    private static void must(String... arguments) {
+    private static void ipOrFail(String... arguments) {
         var result = ip(arguments);
         if (result.exitCode() != 0) {
             throw new IllegalStateException("ip " + String.join(" ", arguments) + ": " + result.output());

@@ -18,8 +18,8 @@ import java.util.TreeMap;
  */
 final class SeatModel {
     private final long horizon;
-    private final TreeMap<Long, Booking> holding = new TreeMap<>();
-    private final Map<Integer, Booking> told = new HashMap<>();
+    private final TreeMap<Long, Booking> activeByStart = new TreeMap<>();
+    private final Map<Integer, Booking> byId = new HashMap<>();
     private long hash;
 
     /** @param horizon in epoch seconds; only reservations that start earlier can be checked in or become a NO_SHOW */
@@ -41,16 +41,16 @@ final class SeatModel {
      * Applies the call, or returns empty if its answer is impossible now. An unanswered call is applied as if it ran
      * now.
      */
-    Optional<Step> take(Call call) {
+    Optional<Step> apply(Call call) {
         var steps = new ArrayList<Change>();
-        boolean right = switch (call.ask()) {
-            case Ask.Reserve(Span span) -> reserve(span, call.told(), steps);
-            case Ask.Cancel(int id) -> cancel(id, call.told(), steps);
-            case Ask.CheckIn(int id) -> checkIn(id, call.told(), steps);
-            case Ask.ChangeEnd(int id, long end) -> changeEnd(id, end, call.told(), steps);
-            case Ask.Look(int id) -> look(id, call.told(), steps);
-            case Ask.Free(Span span) -> free(span, call.told(), steps);
-            case Ask.Listing() -> listing(call.told(), steps);
+        boolean right = switch (call.operation()) {
+            case SeatOperation.Reserve(Span span) -> reserve(span, call.result(), steps);
+            case SeatOperation.Cancel(int id) -> cancel(id, call.result(), steps);
+            case SeatOperation.CheckIn(int id) -> checkIn(id, call.result(), steps);
+            case SeatOperation.ChangeEnd(int id, long end) -> changeEnd(id, end, call.result(), steps);
+            case SeatOperation.Get(int id) -> get(id, call.result(), steps);
+            case SeatOperation.CheckAvailability(Span span) -> checkAvailability(span, call.result(), steps);
+            case SeatOperation.ListActive() -> listing(call.result(), steps);
         };
         var step = new Step(List.copyOf(steps));
         if (!right) {
@@ -64,28 +64,28 @@ final class SeatModel {
         step.changes().reversed().forEach(change -> replace(change.after(), change.before()));
     }
 
-    private boolean reserve(Span span, Told answer, List<Change> steps) {
-        if (answer instanceof Told.Reserved(int id)) {
-            return !told.containsKey(id) && clear(span, steps) && add(id, span, steps);
+    private boolean reserve(Span span, OperationResult answer, List<Change> steps) {
+        if (answer instanceof OperationResult.Reserved(int id)) {
+            return !byId.containsKey(id) && expireOverlapping(span, steps) && add(id, span, steps);
         }
-        if (answer instanceof Told.Taken(Span by)) {
-            return clearBefore(by, span, steps);
+        if (answer instanceof OperationResult.Taken(Span by)) {
+            return expireBefore(by, span, steps);
         }
-        return !answer.isKnown() && clear(span, steps) && add(Booking.UNTOLD, span, steps);
+        return !answer.isKnown() && expireOverlapping(span, steps) && add(Booking.UNKNOWN_ID, span, steps);
     }
 
     private boolean add(int id, Span span, List<Change> steps) {
-        note(Optional.empty(), Optional.of(new Booking(id, span, Status.CONFIRMED)), steps);
+        recordChange(Optional.empty(), Optional.of(new Booking(id, span, Status.CONFIRMED)), steps);
         return true;
     }
 
     /** Turns all reservations that overlap the span into no-shows, and returns whether that is possible. */
-    private boolean clear(Span span, List<Change> steps) {
-        return inTheWay(span).stream().allMatch(booking -> expire(booking, steps));
+    private boolean expireOverlapping(Span span, List<Change> steps) {
+        return overlapping(span).stream().allMatch(booking -> expire(booking, steps));
     }
 
-    private boolean clearBefore(Span by, Span span, List<Change> steps) {
-        for (var booking : inTheWay(span)) {
+    private boolean expireBefore(Span by, Span span, List<Change> steps) {
+        for (var booking : overlapping(span)) {
             if (booking.span().equals(by)) {
                 return true;
             }
@@ -97,10 +97,10 @@ final class SeatModel {
     }
 
     /** Returns the active reservations that overlap the span, sorted by start. */
-    private List<Booking> inTheWay(Span span) {
-        var first = Optional.ofNullable(holding.floorKey(span.start())).orElse(span.start());
-        return holding.subMap(first, true, span.end(), false).values().stream()
-                .filter(booking -> booking.span().meets(span))
+    private List<Booking> overlapping(Span span) {
+        var first = Optional.ofNullable(activeByStart.floorKey(span.start())).orElse(span.start());
+        return activeByStart.subMap(first, true, span.end(), false).values().stream()
+                .filter(booking -> booking.span().overlaps(span))
                 .toList();
     }
 
@@ -108,147 +108,147 @@ final class SeatModel {
         if (booking.status() != Status.CONFIRMED || booking.span().start() >= horizon) {
             return false;
         }
-        note(Optional.of(booking), Optional.of(booking.as(Status.NO_SHOW)), steps);
+        recordChange(Optional.of(booking), Optional.of(booking.withStatus(Status.NO_SHOW)), steps);
         return true;
     }
 
-    private boolean cancel(int id, Told answer, List<Change> steps) {
-        var found = Optional.ofNullable(told.get(id));
-        if (answer instanceof Told.Absent) {
+    private boolean cancel(int id, OperationResult answer, List<Change> steps) {
+        var found = Optional.ofNullable(byId.get(id));
+        if (answer instanceof OperationResult.NotFound) {
             return found.isEmpty();
         }
-        if (answer instanceof Told.Wrong(Status status)) {
-            return !status.holds() && has(found, status, steps);
+        if (answer instanceof OperationResult.WrongStatus(Status status)) {
+            return !status.occupiesSeat() && reachStatus(found, status, steps);
         }
-        return (answer instanceof Told.Done || !answer.isKnown())
-                && found.filter(booking -> booking.status().holds())
-                        .map(booking -> become(booking, Status.CANCELLED, steps))
+        return (answer instanceof OperationResult.Done || !answer.isKnown())
+                && found.filter(booking -> booking.status().occupiesSeat())
+                        .map(booking -> setStatus(booking, Status.CANCELLED, steps))
                         .orElse(false);
     }
 
-    private boolean checkIn(int id, Told answer, List<Change> steps) {
-        var found = Optional.ofNullable(told.get(id));
-        if (answer instanceof Told.Absent) {
+    private boolean checkIn(int id, OperationResult answer, List<Change> steps) {
+        var found = Optional.ofNullable(byId.get(id));
+        if (answer instanceof OperationResult.NotFound) {
             return found.isEmpty();
         }
-        if (answer instanceof Told.Wrong(Status status)) {
-            return status != Status.CONFIRMED && has(found, status, steps);
+        if (answer instanceof OperationResult.WrongStatus(Status status)) {
+            return status != Status.CONFIRMED && reachStatus(found, status, steps);
         }
         var confirmed = found.filter(booking -> booking.status() == Status.CONFIRMED);
-        if (answer instanceof Told.TooEarly) {
+        if (answer instanceof OperationResult.TooEarly) {
             return confirmed.isPresent();
         }
-        return (answer instanceof Told.Done || !answer.isKnown())
+        return (answer instanceof OperationResult.Done || !answer.isKnown())
                 && confirmed
                         .filter(booking -> booking.span().start() < horizon)
-                        .map(booking -> become(booking, Status.CHECKED_IN, steps))
+                        .map(booking -> setStatus(booking, Status.CHECKED_IN, steps))
                         .orElse(false);
     }
 
-    private boolean changeEnd(int id, long end, Told answer, List<Change> steps) {
-        var found = Optional.ofNullable(told.get(id));
-        if (answer instanceof Told.Absent) {
+    private boolean changeEnd(int id, long end, OperationResult answer, List<Change> steps) {
+        var found = Optional.ofNullable(byId.get(id));
+        if (answer instanceof OperationResult.NotFound) {
             return found.isEmpty();
         }
-        if (answer instanceof Told.Wrong(Status status)) {
-            return !status.holds() && has(found, status, steps);
+        if (answer instanceof OperationResult.WrongStatus(Status status)) {
+            return !status.occupiesSeat() && reachStatus(found, status, steps);
         }
-        return found.filter(booking -> booking.status().holds())
+        return found.filter(booking -> booking.status().occupiesSeat())
                 .map(booking -> changeEnd(booking, end, answer, steps))
                 .orElse(false);
     }
 
-    private boolean changeEnd(Booking booking, long end, Told answer, List<Change> steps) {
+    private boolean changeEnd(Booking booking, long end, OperationResult answer, List<Change> steps) {
         long before = booking.span().end();
-        if (answer instanceof Told.Taken(Span by)) {
-            return end > before && clearBefore(by, new Span(before, end), steps);
+        if (answer instanceof OperationResult.Taken(Span by)) {
+            return end > before && expireBefore(by, new Span(before, end), steps);
         }
-        if (answer.isKnown() && !(answer instanceof Told.Done)
-                || end > before && !clear(new Span(before, end), steps)) {
+        if (answer.isKnown() && !(answer instanceof OperationResult.Done)
+                || end > before && !expireOverlapping(new Span(before, end), steps)) {
             return false;
         }
-        note(Optional.of(booking), Optional.of(booking.until(end)), steps);
+        recordChange(Optional.of(booking), Optional.of(booking.withEnd(end)), steps);
         return true;
     }
 
-    private boolean become(Booking booking, Status status, List<Change> steps) {
-        note(Optional.of(booking), Optional.of(booking.as(status)), steps);
+    private boolean setStatus(Booking booking, Status status, List<Change> steps) {
+        recordChange(Optional.of(booking), Optional.of(booking.withStatus(status)), steps);
         return true;
     }
 
     /** Returns whether the reservation has the status, or can reach it by expiring. */
-    private boolean has(Optional<Booking> found, Status status, List<Change> steps) {
+    private boolean reachStatus(Optional<Booking> found, Status status, List<Change> steps) {
         return found.map(booking -> booking.status() == status || status == Status.NO_SHOW && expire(booking, steps))
                 .orElse(false);
     }
 
-    private boolean look(int id, Told answer, List<Change> steps) {
-        var found = Optional.ofNullable(told.get(id));
-        if (answer instanceof Told.Seen(Booking seen)) {
+    private boolean get(int id, OperationResult answer, List<Change> steps) {
+        var found = Optional.ofNullable(byId.get(id));
+        if (answer instanceof OperationResult.Found(Booking seen)) {
             return seen.id() == id
                     && found.map(Booking::span).equals(Optional.of(seen.span()))
-                    && has(found, seen.status(), steps);
+                    && reachStatus(found, seen.status(), steps);
         }
-        return answer instanceof Told.Absent && found.isEmpty();
+        return answer instanceof OperationResult.NotFound && found.isEmpty();
     }
 
-    private boolean free(Span span, Told answer, List<Change> steps) {
-        return answer instanceof Told.Available(boolean free)
-                && (free ? clear(span, steps) : !inTheWay(span).isEmpty());
+    private boolean checkAvailability(Span span, OperationResult answer, List<Change> steps) {
+        return answer instanceof OperationResult.Available(boolean free)
+                && (free ? expireOverlapping(span, steps) : !overlapping(span).isEmpty());
     }
 
-    private boolean listing(Told answer, List<Change> steps) {
-        return answer instanceof Told.Held(List<Booking> seen) && holds(seen, steps);
+    private boolean listing(OperationResult answer, List<Change> steps) {
+        return answer instanceof OperationResult.ActiveBookings(List<Booking> seen) && matchesListing(seen, steps);
     }
 
     /** Checks a listing. Unlisted reservations must become no-shows, and those without a known id get the listed id. */
-    private boolean holds(List<Booking> seen, List<Change> steps) {
-        var missing = new TreeMap<>(holding);
+    private boolean matchesListing(List<Booking> seen, List<Change> steps) {
+        var missing = new TreeMap<>(activeByStart);
         for (var booking : seen) {
             var ours = Optional.ofNullable(missing.remove(booking.span().start()));
-            if (!ours.map(each -> isNow(each, booking, steps)).orElse(false)) {
+            if (!ours.map(each -> matches(each, booking, steps)).orElse(false)) {
                 return false;
             }
         }
         return missing.values().stream().allMatch(booking -> expire(booking, steps));
     }
 
-    private boolean isNow(Booking ours, Booking seen, List<Change> steps) {
+    private boolean matches(Booking ours, Booking seen, List<Change> steps) {
         if (ours.equals(seen)) {
             return true;
         }
-        boolean named = ours.id() == Booking.UNTOLD && !told.containsKey(seen.id());
-        if (named && ours.told(seen.id()).equals(seen)) {
-            note(Optional.of(ours), Optional.of(seen), steps);
+        boolean named = ours.id() == Booking.UNKNOWN_ID && !byId.containsKey(seen.id());
+        if (named && ours.withId(seen.id()).equals(seen)) {
+            recordChange(Optional.of(ours), Optional.of(seen), steps);
             return true;
         }
         return false;
     }
 
-    private void note(Optional<Booking> before, Optional<Booking> after, List<Change> steps) {
+    private void recordChange(Optional<Booking> before, Optional<Booking> after, List<Change> steps) {
         steps.add(new Change(before, after));
         replace(before, after);
     }
 
     private void replace(Optional<Booking> before, Optional<Booking> after) {
         before.ifPresent(booking -> {
-            holding.remove(booking.span().start(), booking);
-            told.remove(booking.id());
-            hash -= mixed(booking);
+            activeByStart.remove(booking.span().start(), booking);
+            byId.remove(booking.id());
+            hash -= hashOf(booking);
         });
         after.ifPresent(booking -> {
-            if (booking.status().holds()) {
-                holding.put(booking.span().start(), booking);
+            if (booking.status().occupiesSeat()) {
+                activeByStart.put(booking.span().start(), booking);
             }
-            if (booking.id() != Booking.UNTOLD) {
-                told.put(booking.id(), booking);
+            if (booking.id() != Booking.UNKNOWN_ID) {
+                byId.put(booking.id(), booking);
             }
-            hash += mixed(booking);
+            hash += hashOf(booking);
         });
     }
 
     // Hashes one reservation. The state hash is the sum, which ignores order and counts duplicates twice.
-    private static long mixed(Booking booking) {
+    private static long hashOf(Booking booking) {
         long text = booking.span().start() * 31 + booking.span().end();
         return mix(mix(text) + mix(((long) booking.id() << 3) + booking.status().ordinal()));
     }

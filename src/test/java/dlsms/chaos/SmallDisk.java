@@ -26,7 +26,7 @@ final class SmallDisk implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        must("mount", "-t", "tmpfs", "-o", "size=" + mib + "m", "dlsms-chaos", folder.toString());
+        runOrFail("mount", "-t", "tmpfs", "-o", "size=" + mib + "m", "dlsms-chaos", folder.toString());
     }
 
     /** Returns whether this process may mount a file system. */
@@ -46,13 +46,13 @@ final class SmallDisk implements AutoCloseable {
         await().atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> leaves(mibLeft + MARGIN_MIB));
+                .until(() -> tryFill(mibLeft + MARGIN_MIB));
         if (mibLeft == 0) {
             fillUp();
         }
     }
 
-    private boolean leaves(long mib) throws IOException {
+    private boolean tryFill(long mib) throws IOException {
         long bytes = Files.getFileStore(folder).getUsableSpace() - mib * MIB;
         return bytes <= 0
                 || Tool.run(
@@ -77,7 +77,7 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    void empty() {
+    void freeSpace() {
         try {
             Files.deleteIfExists(ballast());
         } catch (IOException e) {
@@ -94,7 +94,7 @@ final class SmallDisk implements AutoCloseable {
         Tool.run("/usr/bin/env", List.of("umount", "-l", folder.toString()));
     }
 
-    private static void must(String... command) {
+    private static void runOrFail(String... command) {
         var result = Tool.run("/usr/bin/env", List.of(command));
         if (result.exitCode() != 0) {
             throw new IllegalStateException(String.join(" ", command) + ": " + result.output());

@@ -8,7 +8,7 @@ record Span(long start, long end) implements Comparable<Span> {
         }
     }
 
-    boolean meets(Span other) {
+    boolean overlaps(Span other) {
         return start < other.end && other.start < end;
     }
 

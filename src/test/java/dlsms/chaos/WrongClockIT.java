@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.process.NodeClient;
-import dlsms.process.NodePlace;
+import dlsms.process.NodeEnvironment;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
 import dlsms.tier.Tier;
@@ -32,21 +32,21 @@ class WrongClockIT {
     private static final Duration GRACE = Duration.ofMinutes(15);
 
     private final Path folder = RealCluster.newFolder("WrongClockIT");
-    private final List<Knobs> knobs = IntStream.range(0, 3)
-            .mapToObj(i -> new Knobs(folder.resolve("knobs").resolve("n" + i)))
+    private final List<SyscallFaults> knobs = IntStream.range(0, 3)
+            .mapToObj(i -> new SyscallFaults(folder.resolve("knobs").resolve("n" + i)))
             .toList();
     private Optional<RealCluster> cluster = Optional.empty();
 
     @BeforeEach
     void start() {
-        Optional<Path> library = Knobs.build(folder);
+        Optional<Path> library = SyscallFaults.build(folder);
         if (library.isEmpty()) {
             System.err.println("SKIPPED: WrongClockIT. It needs gcc.");
         }
         assumeTrue(library.isPresent());
-        knobs.get(2).turn(Knobs.Knob.CLOCK_MICROS, HOUR_MICROS);
-        List<NodePlace> places = knobs.stream()
-                .map(each -> new NodePlace(
+        knobs.get(2).set(SyscallFaults.Setting.CLOCK_MICROS, HOUR_MICROS);
+        List<NodeEnvironment> places = knobs.stream()
+                .map(each -> new NodeEnvironment(
                         "127.0.0.1",
                         List.of(),
                         new TreeMap<>(each.environment(library.get(), folder.toAbsolutePath())),
@@ -54,7 +54,7 @@ class WrongClockIT {
                         folder))
                 .toList();
         cluster = Optional.of(
-                RealCluster.prepare(folder, places, List.of("--sample-data")).started());
+                RealCluster.prepare(folder, places, List.of("--sample-data")).startAll());
     }
 
     @AfterEach
@@ -81,7 +81,7 @@ class WrongClockIT {
                 .atMost(SOON)
                 .until(() -> wrong.tailOfLog(1_000).lines().anyMatch(line -> line.contains("event=clock-off node=n3")));
 
-        knobs.get(2).turn(Knobs.Knob.CLOCK_MICROS, -48 * HOUR_MICROS);
+        knobs.get(2).set(SyscallFaults.Setting.CLOCK_MICROS, -48 * HOUR_MICROS);
         assertThat(reservationThatFallsDueIsReleased(4))
                 .as("by a clock that has jumped back two days")
                 .isTrue();

@@ -3,7 +3,7 @@ package dlsms.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ class AccountsCommandTest {
     void endingUnlistedAccountsRequiresConfirmingTheirCount(@TempDir Path folder) throws IOException {
         String list = Files.writeString(folder.resolve("all.csv"), "student_id\nS2021001\nS2021002\n")
                 .toString();
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             await().untilAsserted(() -> assertThat(
                             node.type("accounts", "unused", "24").text())
                     .contains("after 24 months", "accounts: 10 of 100000"));

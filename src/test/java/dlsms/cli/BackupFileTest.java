@@ -3,8 +3,8 @@ package dlsms.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dlsms.server.ExitCode;
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ class BackupFileTest {
             backup.write(bytes("one "));
             backup.write(bytes("two"));
             assertThat(file).doesNotExist();
-            assertThat(backup.keep(whole -> {})).isEqualTo(7);
+            assertThat(backup.commit(whole -> {})).isEqualTo(7);
         }
         assertThat(file).hasContent("one two");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -47,7 +47,7 @@ class BackupFileTest {
             synced.add(names);
         })) {
             backup.write(bytes("one"));
-            backup.keep(whole -> {});
+            backup.commit(whole -> {});
         }
         assertThat(synced).containsExactly(folder);
     }
@@ -68,7 +68,7 @@ class BackupFileTest {
         try (var backup = new BackupFile(file, false)) {
             backup.write(bytes("half"));
             assertThatExceptionOfType(IllegalStateException.class)
-                    .isThrownBy(() -> backup.keep(whole -> {
+                    .isThrownBy(() -> backup.commit(whole -> {
                         throw new IllegalStateException("only half");
                     }));
         }
@@ -86,7 +86,7 @@ class BackupFileTest {
 
         try (var backup = new BackupFile(file, true)) {
             backup.write(bytes("new"));
-            backup.keep(whole -> {});
+            backup.commit(whole -> {});
         }
         assertThat(file).hasContent("new");
     }

@@ -30,7 +30,7 @@ class CommandLineTest {
     private Path folder;
 
     private int run(String... arguments) {
-        String[] asked = Main.asked(arguments);
+        String[] asked = Main.rewriteHelp(arguments);
         return Main.commandLineFor(asked)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
@@ -261,7 +261,7 @@ class CommandLineTest {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
 
-        assertThat(Main.nodeAlone()
+        assertThat(Main.nodeCommandLine()
                         .setOut(new PrintWriter(out))
                         .setErr(new PrintWriter(err))
                         .execute(arguments.split(" ")))
@@ -275,8 +275,8 @@ class CommandLineTest {
     void fastOptionParserAgreesWithPicocli(String arguments) {
         String[] words = arguments.split(" ");
 
-        assertThat(NodeCommand.plainOptions(words))
-                .contains(NodeCommand.given(Main.nodeAlone().parseArgs(words)));
+        assertThat(NodeCommand.parseSimpleOptions(words))
+                .contains(NodeCommand.matchedOptions(Main.nodeCommandLine().parseArgs(words)));
     }
 
     @ParameterizedTest
@@ -295,7 +295,7 @@ class CommandLineTest {
                 "--id -x"
             })
     void fastOptionParserLeavesUnusualArgumentsToPicocli(String arguments) {
-        assertThat(NodeCommand.plainOptions(arguments.split(" "))).isEmpty();
+        assertThat(NodeCommand.parseSimpleOptions(arguments.split(" "))).isEmpty();
     }
 
     /** The command retries until its timeout, both if the node refuses connections and if it never responds. */

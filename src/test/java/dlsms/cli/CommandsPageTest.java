@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import dlsms.docs.GeneratedPage;
 import dlsms.docs.Markdown;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -28,7 +28,7 @@ class HolidaysCommandTest {
 
     @Test
     void asksAtATerminalButNotInAScript() throws IOException {
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             String first = calendar(100, "May Day");
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> node.type("hours", "holidays", first).code() == 0);

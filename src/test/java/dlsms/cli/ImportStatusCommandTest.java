@@ -1,6 +1,5 @@
 package dlsms.cli;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -20,7 +20,7 @@ class ImportStatusCommandTest {
 
     @Test
     void resultAndCodesOfAnImportCanBeFetchedLater(@TempDir Path folder) throws Exception {
-        try (var node = new NodeAtHand(folder, Map.of());
+        try (var node = new CliTestNode(folder, Map.of());
                 var http = HttpClient.newHttpClient()) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> node.type("accounts", "unused", "24").out().contains("accounts: 10 of"));

@@ -7,7 +7,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.value.Times;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +34,11 @@ class LibraryCommandsTest {
     @TempDir
     private static Path folder;
 
-    private static NodeAtHand node;
+    private static CliTestNode node;
 
     @BeforeAll
     static void start() {
-        node = new NodeAtHand(folder, Map.of());
+        node = new CliTestNode(folder, Map.of());
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> json("seat", "list").getAsJsonArray().size() == SEATS);
         // Wait for the sample rules, which are set only after the new cluster has raised its level.
@@ -54,7 +54,7 @@ class LibraryCommandsTest {
     private static JsonElement json(String... words) {
         var all = new ArrayList<>(List.of(words));
         all.add("--json");
-        NodeAtHand.Said said = node.type(all.toArray(String[]::new));
+        CliTestNode.Said said = node.type(all.toArray(String[]::new));
         assertThat(said.code()).as(said.text()).isZero();
         return JsonParser.parseString(said.out());
     }
@@ -260,7 +260,7 @@ class LibraryCommandsTest {
 
         assertThat(cancelled.get("status").getAsString()).isEqualTo("CANCELLED");
         assertThat(ids(json(freeThen))).contains(7);
-        NodeAtHand.Said again = node.type("reservation", "cancel", "" + id);
+        CliTestNode.Said again = node.type("reservation", "cancel", "" + id);
         assertThat(again.code()).isEqualTo(8);
         assertThat(again.err().lines()).hasSize(1);
     }
@@ -281,7 +281,7 @@ class LibraryCommandsTest {
         "seat list --from 2030-01-01T10:00 --to 2030-01-01T09:00, End time must be after start time"
     })
     void refusalPrintsOneLineAndExitsWithCode8(String command, String reason) {
-        NodeAtHand.Said said = node.type(command.split(" "));
+        CliTestNode.Said said = node.type(command.split(" "));
 
         assertThat(said.code()).isEqualTo(8);
         assertThat(said.err().lines()).singleElement().asString().contains(reason);

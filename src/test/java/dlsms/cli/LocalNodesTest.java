@@ -3,7 +3,7 @@ package dlsms.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.server.FatalCondition;
+import dlsms.server.exit.FatalCondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
-import dlsms.feature.messages.ScriptedMailServer;
-import dlsms.server.NodeOption;
+import dlsms.feature.messages.mail.ScriptedMailServer;
+import dlsms.server.config.NodeOption;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +31,7 @@ class MailOutageTest {
         String server = "127.0.0.1:" + mails.port();
         var options = Map.of(
                 NodeOption.MAIL_SERVER, "smtp://" + server + "?tls=off", NodeOption.MAIL_FROM, "seats@uni.example");
-        try (var node = new NodeAtHand(folder, options);
+        try (var node = new CliTestNode(folder, options);
                 var browser = new Browser(1024, 768)) {
             mails.close();
             String[] promote = {"user", "change", "S2021001", "--role=operator"};

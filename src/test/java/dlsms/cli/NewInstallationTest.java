@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ class NewInstallationTest {
     @Test
     @NeedsBrowser
     void copiedCommandCreatesTheFirstAccount() throws IOException {
-        try (var node = new NodeAtHand(folder, EMPTY);
+        try (var node = new CliTestNode(folder, EMPTY);
                 var browser = new Browser(1024, 900)) {
             browser.open(node.page("/staff"));
             assertThat(copy(browser, "p:last-child")).isEqualTo("bin/dlsms staff add librarian");
@@ -67,7 +67,7 @@ class NewInstallationTest {
     void termsAreSetFromTheCommandLineAndSurviveARestart() throws IOException {
         String file = Files.writeString(folder.resolve("terms"), "Keep quiet.\r\nNo food.\r\n")
                 .toString();
-        try (var node = new NodeAtHand(folder, EMPTY)) {
+        try (var node = new CliTestNode(folder, EMPTY)) {
             assertThat(node.type("terms", "set").err()).contains("--text-file");
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> node.type("terms", "set", "--url", "https://library.example")
@@ -75,7 +75,7 @@ class NewInstallationTest {
                             == 0);
             node.type("terms", "set", "--text-file", file, "--correction");
         }
-        try (var node = new NodeAtHand(folder, EMPTY)) {
+        try (var node = new CliTestNode(folder, EMPTY)) {
             assertThat(node.type("terms", "show").out()).isEqualTo("version 1\nKeep quiet.\nNo food.\n");
             assertThat(node.type("terms", "remove").out()).contains("no terms of use");
         }

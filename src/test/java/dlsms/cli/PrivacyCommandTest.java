@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.server.ExitCode;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
+import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.DataPlace;
 import dlsms.wire.v1.PrivacyRecord;
 import java.net.InetAddress;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the commands that print the record of processing activities and export a user's data. */
 class PrivacyCommandTest {
 
-    private static NodeAtHand start(Path folder, Map<NodeOption, String> options) {
-        var node = new NodeAtHand(folder, options);
+    private static CliTestNode start(Path folder, Map<NodeOption, String> options) {
+        var node = new CliTestNode(folder, options);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> node.type("user", "find", "Jack").out().contains("S2021010"));
         return node;
@@ -53,7 +53,7 @@ class PrivacyCommandTest {
         }
     }
 
-    private static void savesAFile(NodeAtHand node, Path file) throws Exception {
+    private static void savesAFile(CliTestNode node, Path file) throws Exception {
         assertThat(node.type("user", "data", "nobody", file.toString()).code()).isNotZero();
         assertThat(file).doesNotExist();
         assertThat(node.type("user", "data", "S2021002", file.toString()).code())
@@ -91,7 +91,7 @@ class PrivacyCommandTest {
                 assertThat(json.getAsJsonArray("places"))
                         .hasSize(10)
                         .allMatch(place -> place.getAsJsonObject().get("on").getAsBoolean());
-                NodeAtHand.Said saved = node.type(
+                CliTestNode.Said saved = node.type(
                         "user", "data", "S2021001", folder.resolve("a.json").toString());
                 assertThat(saved.out()).contains("is written", "audit_entries may lack entries");
                 assertThat(saved.code()).isEqualTo(ExitCode.PROBLEMS_FOUND.number());
@@ -127,7 +127,7 @@ class PrivacyCommandTest {
         var off = DataPlace.newBuilder().setId("backups");
         var on = off.clone().setOn(true).addAddresses("n2: /backups").setWhat("All data.");
         var node = PrivacyRecord.newBuilder().addAllNodes(List.of("n1", "n2", "n3"));
-        PrivacyRecord whole = PrivacyCommand.joined(List.of(
+        PrivacyRecord whole = PrivacyCommand.merge(List.of(
                 node.clone().setNode("n1").addPlaces(off).addSafeguards("TLS").build(),
                 node.clone().setNode("n2").addPlaces(on).addWarnings("No TLS").build()));
         assertThat(whole.getPlacesList()).containsExactly(on.build());

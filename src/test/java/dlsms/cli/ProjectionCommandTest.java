@@ -3,7 +3,7 @@ package dlsms.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
 import dlsms.servers.RealPostgres;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class ProjectionCommandTest {
     @TempDir
     Path folder;
 
-    private static void awaitOutput(NodeAtHand node, String text, String... words) {
+    private static void awaitOutput(CliTestNode node, String text, String... words) {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> node.type(words).text().contains(text));
     }
@@ -32,15 +32,15 @@ class ProjectionCommandTest {
     @Tier.All
     void operatorCanInspectVerifyAndRebuildTheProjection() throws SQLException {
         try (var postgres = RealPostgres.start("projection-command")) {
-            try (var node = new NodeAtHand(folder, Map.of(NodeOption.POSTGRES, postgres.uri()))) {
+            try (var node = new CliTestNode(folder, Map.of(NodeOption.POSTGRES, postgres.uri()))) {
                 awaitOutput(node, "projecting", "projection", "status");
                 await().atMost(Duration.ofSeconds(60))
-                        .until(() -> postgres.value("SELECT count(*) FROM users")
+                        .until(() -> postgres.queryValue("SELECT count(*) FROM users")
                                 .filter("10"::equals)
                                 .isPresent());
                 assertThat(node.type("status").text()).contains("POSTGRES").contains("projecting:-");
                 assertThat(node.type("status", "--json").text()).contains("\"projection\":{\"state\":\"projecting\"");
-                NodeAtHand.Said same = node.type("projection", "verify");
+                CliTestNode.Said same = node.type("projection", "verify");
                 assertThat(same.text()).contains("the same at index").contains("rows compared");
                 assertThat(same.code()).isZero();
                 assertThatOneComparisonIsMadeAtATime(node, postgres);
@@ -50,7 +50,7 @@ class ProjectionCommandTest {
                     // Not a seat: the node may yet label the sample seats, which would repair the row.
                     statement.execute("UPDATE projection.users SET name = 'x' WHERE id = 3");
                 }
-                NodeAtHand.Said different = node.type("projection", "verify");
+                CliTestNode.Said different = node.type("projection", "verify");
                 assertThat(different.text())
                         .contains("users 3: not as in the state")
                         .contains("DIFFERENT");
@@ -62,7 +62,7 @@ class ProjectionCommandTest {
         }
     }
 
-    private static void assertThatOneComparisonIsMadeAtATime(NodeAtHand node, RealPostgres postgres)
+    private static void assertThatOneComparisonIsMadeAtATime(CliTestNode node, RealPostgres postgres)
             throws SQLException {
         try (var connection = postgres.connect();
                 var statement = connection.createStatement()) {
@@ -70,22 +70,22 @@ class ProjectionCommandTest {
             statement.execute("LOCK TABLE projection.waitlist IN ACCESS EXCLUSIVE MODE");
             var first = CompletableFuture.supplyAsync(() -> node.type("projection", "verify"));
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> postgres.value(WAITS).isPresent());
-            NodeAtHand.Said second = node.type("projection", "verify");
+                    .until(() -> postgres.queryValue(WAITS).isPresent());
+            CliTestNode.Said second = node.type("projection", "verify");
             connection.rollback();
 
             assertThat(second.text()).contains("Busy: verificationsMax is reached");
             assertThat(second.code()).isEqualTo(8);
             assertThat(first)
                     .succeedsWithin(Duration.ofSeconds(60))
-                    .extracting(NodeAtHand.Said::code)
+                    .extracting(CliTestNode.Said::code)
                     .isEqualTo(0);
         }
     }
 
     @Test
     void projectionCommandsReportThatPostgresIsNotConfigured() {
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             awaitOutput(node, "off", "projection", "status");
             assertThat(node.type("projection", "rebuild").text()).contains("without --postgres");
             assertThat(node.type("projection", "verify").code()).isEqualTo(8);

@@ -30,7 +30,7 @@ class RulesCommandTest {
 
     @Test
     void branchCanHaveRulesForSeveralPeriods() throws IOException {
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             awaitSampleRules(node);
             assertThat(typed(node, "try", RULES)).contains("would have been refused");
             typed(node, "set", RULES);
@@ -55,7 +55,7 @@ class RulesCommandTest {
 
     @Test
     void roomQuestionIsSetAndAnswered() throws IOException {
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             awaitSampleRules(node);
             typed(node, "set", "{\"room_question\": \"Purpose?\"}");
             Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
@@ -69,14 +69,14 @@ class RulesCommandTest {
     }
 
     /** Waits for the sample rules, which are set only after the new cluster has raised its level. */
-    private static void awaitSampleRules(NodeAtHand node) {
+    private static void awaitSampleRules(CliTestNode node) {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
     }
 
-    private String typed(NodeAtHand node, String command, String json) throws IOException {
+    private String typed(CliTestNode node, String command, String json) throws IOException {
         Path file = Files.writeString(folder.resolve("rules.json"), json);
-        NodeAtHand.Said said = node.type("rules", command, file.toString());
+        CliTestNode.Said said = node.type("rules", command, file.toString());
         assertThat(said.code()).as(said.text()).isZero();
         return said.out();
     }

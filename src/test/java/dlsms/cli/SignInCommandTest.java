@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.feature.account.StrictAccounts;
-import dlsms.net.tls.Authority;
-import dlsms.server.NodeOption;
+import dlsms.feature.account.StrictOidcProvider;
+import dlsms.net.tls.CertificateAuthority;
+import dlsms.server.config.NodeOption;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -27,12 +27,13 @@ class SignInCommandTest {
     private Path folder;
 
     private Path keys;
-    private StrictAccounts campus;
+    private StrictOidcProvider campus;
 
     @BeforeEach
     void start() throws Exception {
-        keys = Authority.in(folder.resolve("ca"), Instant.now()).issue("login", List.of("127.0.0.1"), Instant.now());
-        campus = StrictAccounts.secured(keys);
+        keys = CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now())
+                .issue("login", List.of("127.0.0.1"), Instant.now());
+        campus = StrictOidcProvider.secured(keys);
     }
 
     @AfterEach
@@ -49,19 +50,19 @@ class SignInCommandTest {
                 NodeOption.SITE, "https://localhost");
     }
 
-    private NodeAtHand.Said test(String secret) throws Exception {
+    private CliTestNode.Said test(String secret) throws Exception {
         var words = new ArrayList<>(List.of("sign-in", "test"));
         options(secret).forEach((option, value) -> words.add(option.flag() + "=" + value));
         String[] arguments = words.toArray(String[]::new);
         var out = new StringWriter();
         int code = Main.commandLineFor(arguments).setOut(new PrintWriter(out)).execute(arguments);
-        return new NodeAtHand.Said(code, out.toString(), "");
+        return new CliTestNode.Said(code, out.toString(), "");
     }
 
     @Test
     void signInTestReportsAWrongSecretAndExitsWithCode10() throws Exception {
-        assertThat(test(StrictAccounts.SECRET).code()).isZero();
-        NodeAtHand.Said wrong = test("another");
+        assertThat(test(StrictOidcProvider.SECRET).code()).isZero();
+        CliTestNode.Said wrong = test("another");
         assertThat(wrong.code()).isEqualTo(10);
         assertThat(wrong.out()).contains("WRONG", "--oidc-secret-file");
     }
@@ -70,7 +71,7 @@ class SignInCommandTest {
     void nodeWithoutTlsExportsTheProxyCertificatesExpiry() {
         var front =
                 Map.of(NodeOption.FRONT_CERTIFICATE, keys.resolve("node.crt").toString());
-        try (var node = new NodeAtHand(folder, front)) {
+        try (var node = new CliTestNode(folder, front)) {
             await().untilAsserted(() -> {
                 try (var page = node.page("/metrics").toURL().openStream()) {
                     assertThat(page).asString(UTF_8).containsPattern("\ndlsms_tls_front_end_seconds\\S* [12]");

@@ -15,7 +15,7 @@ class TableCommandsTest {
 
     @Test
     void loansAndRulesAreImportedWithAMappingAndExported(@TempDir Path folder) throws IOException {
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
             assertThat(importAndExport(node, folder, "loan", "Box,area\nL1,Hall", "Box=label"))
@@ -25,10 +25,10 @@ class TableCommandsTest {
         }
     }
 
-    private static String importAndExport(NodeAtHand node, Path folder, String noun, String table, String column)
+    private static String importAndExport(CliTestNode node, Path folder, String noun, String table, String column)
             throws IOException {
         Path in = Files.writeString(folder.resolve("in.csv"), table);
-        NodeAtHand.Said said =
+        CliTestNode.Said said =
                 node.type(noun, "import", in.toString(), "--column", column, "--set", "branch=Main Library", "--yes");
         assertThat(said.code()).as(said.text()).isZero();
         Path out = folder.resolve(noun + ".csv");

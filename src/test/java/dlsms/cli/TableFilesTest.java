@@ -16,7 +16,7 @@ class TableFilesTest {
     void optionsMapATable(@TempDir Path folder) throws Exception {
         String file = Files.writeString(folder.resolve("rooms.csv"), "Title,State,Power\nR1,Repair,230 V\n")
                 .toString();
-        try (var node = new NodeAtHand(folder, Map.of())) {
+        try (var node = new CliTestNode(folder, Map.of())) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> node.type("accounts", "unused", "24").out().contains("accounts: 10 of"));
             assertThat(node.type("seat", "import", file).err()).contains("Power=power", "--column");
@@ -39,7 +39,7 @@ class TableFilesTest {
         }
     }
 
-    private static void skipsInvalidRows(NodeAtHand node, Path folder) throws Exception {
+    private static void skipsInvalidRows(CliTestNode node, Path folder) throws Exception {
         String file = Files.writeString(
                         folder.resolve("more.csv"), "branch,area,label,power\nOak,Hall,A1,yes\nOak,Hall,A2,maybe")
                 .toString();

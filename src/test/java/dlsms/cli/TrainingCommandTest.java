@@ -15,7 +15,7 @@ class TrainingCommandTest {
     void trainingRunFailsIfANodeCannotStart() {
         var waiting = new CompletableFuture<Integer>();
         var failed = CompletableFuture.<Integer>failedFuture(new IOException("port 4711 is in use"));
-        assertThatThrownBy(() -> TrainingCommand.all(List.of(waiting, failed)))
+        assertThatThrownBy(() -> TrainingCommand.awaitAll(List.of(waiting, failed)))
                 .hasRootCauseMessage("port 4711 is in use");
     }
 
@@ -24,6 +24,6 @@ class TrainingCommandTest {
         var late = new CompletableFuture<Integer>();
         var second = CompletableFuture.completedFuture(2);
         Thread.ofVirtual().start(() -> late.complete(1));
-        assertThat(TrainingCommand.all(List.of(late, second))).containsExactly(1, 2);
+        assertThat(TrainingCommand.awaitAll(List.of(late, second))).containsExactly(1, 2);
     }
 }

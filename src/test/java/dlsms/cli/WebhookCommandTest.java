@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dlsms.browser.Browser;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,7 +34,7 @@ class WebhookCommandTest {
     private volatile int status = 503;
     private volatile String authorization;
     private HttpServer receiver;
-    private NodeAtHand node;
+    private CliTestNode node;
     private String url;
 
     @BeforeEach
@@ -52,7 +52,7 @@ class WebhookCommandTest {
         });
         receiver.start();
         url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/seats";
-        node = new NodeAtHand(folder, Map.of(NodeOption.WEBHOOK_HOSTS, "127.0.0.1"));
+        node = new CliTestNode(folder, Map.of(NodeOption.WEBHOOK_HOSTS, "127.0.0.1"));
         await().atMost(TIMEOUT)
                 .until(() -> node.type("user", "find", "Jack").out().contains("S2021010"));
     }
@@ -131,7 +131,7 @@ class WebhookCommandTest {
     @Test
     @NeedsBrowser
     void operatorManagesAWebhookOnTheStaffPage() {
-        NodeAtHand.Said changed = node.type("user", "change", "S2021001", "--role", "operator");
+        CliTestNode.Said changed = node.type("user", "change", "S2021001", "--role", "operator");
         assertThat(changed.code()).as(changed.text()).isZero();
         try (var browser = new Browser(1280, 820)) {
             browser.open(node.page("/staff"));

@@ -3,7 +3,7 @@ package dlsms.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.ServerTrust;
 import dlsms.process.FreePorts;
 import dlsms.process.OpenResponse;
@@ -26,12 +26,17 @@ class CampusAddressIT {
     void fiveThousandOpenPagesAllSeeAChange(@TempDir Path folder) throws Exception {
         assumeTrue(Nginx.isThere(), "no nginx here");
         var pages = new ArrayList<OpenResponse>();
-        Path keys = Authority.in(folder.resolve("ca"), Instant.now())
+        Path keys = CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now())
                 .issue("n1", List.of("localhost", "127.0.0.1"), Instant.now());
-        var sockets = ServerTrust.in(keys.resolve("ca.crt")).getSocketFactory();
+        var sockets = ServerTrust.fromFile(keys.resolve("ca.crt")).getSocketFactory();
         String httpsPort = FreePorts.take(1).getFirst().toString();
-        try (var cluster = RealCluster.start("CampusAddressIT", 1, List.of("--tls", keys.toString(), "--https-port", httpsPort));
-                var nginx = Nginx.startPackaged(keys, List.of("DLSMS_HTTPS_PORT=" + httpsPort, "DLSMS_GRPC_PORT=" + cluster.node(0).grpcPort()))) {
+        try (var cluster = RealCluster.start(
+                        "CampusAddressIT", 1, List.of("--tls", keys.toString(), "--https-port", httpsPort));
+                var nginx = Nginx.startPackaged(
+                        keys,
+                        List.of(
+                                "DLSMS_HTTPS_PORT=" + httpsPort,
+                                "DLSMS_GRPC_PORT=" + cluster.node(0).grpcPort()))) {
             int nodePort = cluster.node(0).httpPort();
             String token = cluster.operatorToken();
             OpenResponse.post(nodePort, token, "/v1/branches/Main/seats", "{\"area\":\"Old room\"}");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.front.ComposeFile.Service;
 import dlsms.process.Tool;
-import dlsms.server.ServerConfig;
+import dlsms.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,18 @@ class ComposeFileTest {
     void composeFileDefinesAllServices() {
         assertThat(services.keySet())
                 .containsExactly(
-                        "backup", "grafana", "n1", "n2", "n3", "n4", "n5", "nginx", "postgres", "prometheus", "redirect", "redis");
+                        "backup",
+                        "grafana",
+                        "n1",
+                        "n2",
+                        "n3",
+                        "n4",
+                        "n5",
+                        "nginx",
+                        "postgres",
+                        "prometheus",
+                        "redirect",
+                        "redis");
         assertThat(image("postgres")).matches("postgres:(1[6-9]|[2-9][0-9]).*");
         assertThat(image("redis")).matches("redis:([7-9]|[1-9][0-9]).*");
         assertThat(services.values().stream()
@@ -146,8 +157,8 @@ class ComposeFileTest {
                     .isEqualTo(compose.nodes().stream()
                             .map(each -> each.name() + "=" + each.name() + ":9190")
                             .collect(Collectors.joining(", ", "{", "}")));
-            assertThat(config.outside().postgres()).isPresent();
-            assertThat(config.outside().redis()).isPresent();
+            assertThat(config.external().postgres()).isPresent();
+            assertThat(config.external().redis()).isPresent();
             assertThat(node.words("command")).containsExactly("node");
         }
     }

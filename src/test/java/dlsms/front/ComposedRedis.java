@@ -71,6 +71,6 @@ final class ComposedRedis implements AutoCloseable {
 
     @Override
     public void close() {
-        process.end("TERM");
+        process.stopWith("TERM");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.front.ComposeFile.Service;
 import dlsms.process.FreePorts;
 import dlsms.process.NodeClient;
-import dlsms.process.NodePlace;
+import dlsms.process.NodeEnvironment;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
 import dlsms.process.Tool;
@@ -79,7 +79,7 @@ final class ComposedSystem implements AutoCloseable {
                     .map(each -> new Nginx.Ports(each.grpc(), each.http()))
                     .toList());
             closing.add(nginx::close);
-            cluster.started();
+            cluster.startAll();
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -113,7 +113,7 @@ final class ComposedSystem implements AutoCloseable {
         environment.put("DLSMS_HTTP_PORT", Integer.toString(own.http()));
         environment.putAll(Image.environment());
         environment.put("DLSMS_JAVA_OPTS", javaOptions);
-        var place = new NodePlace("127.0.0.1", List.of(), environment, folder, folder);
+        var place = new NodeEnvironment("127.0.0.1", List.of(), environment, folder, folder);
         return new RealNode.NodePlan(node.name(), place, own, command(node));
     }
 

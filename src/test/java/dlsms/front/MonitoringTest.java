@@ -24,7 +24,8 @@ class MonitoringTest {
 
     @Test
     void eachMetricInDashboardsAndAlertsExists() {
-        var documented = metrics(ComposeTexts.of(Path.of("src/main/resources/dlsms/server/metrics.properties")));
+        var documented =
+                metrics(ComposeTexts.of(Path.of("src/main/resources/dlsms/server/metrics/metrics.properties")));
         var asked = metrics(ComposeTexts.below(Path.of("compose/grafana")));
         asked.addAll(metrics(ComposeTexts.of(Path.of("compose/prometheus/alerts.yml"))));
         assertThat(asked).hasSizeGreaterThan(15);

@@ -278,7 +278,7 @@ public final class Nginx implements AutoCloseable {
         end(process);
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-            RealCluster.removeBelow(folder);
+            RealCluster.deleteContents(folder);
             Files.deleteIfExists(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,7 +10,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
 import dlsms.integration.language.Translations;
 import dlsms.net.gate.Limit;
-import dlsms.service.CallTimes;
+import dlsms.service.CallTimeouts;
 import dlsms.service.grpc.GrpcLimits;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
@@ -56,7 +56,7 @@ class NginxConfTest {
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.joining("|")));
-        var rules = MethodRules.with(Map.of());
+        var rules = MethodRules.withExtraRules(Map.of());
         var others =
                 Stream.of(Library.getDescriptor(), HealthProto.getDescriptor(), ServerReflectionProto.getDescriptor());
         var methods = Stream.concat(PublicApi.v1(), others)
@@ -76,7 +76,7 @@ class NginxConfTest {
         var live = Pattern.compile("location ~ (\\S+) \\{\\s*limit_conn live \\d+;\\s*proxy_")
                 .matcher(conf);
         assertThat(live.find()).isTrue();
-        var rules = MethodRules.with(Map.of());
+        var rules = MethodRules.withExtraRules(Map.of());
         var paths = PublicApi.v1()
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream())
@@ -129,8 +129,8 @@ class NginxConfTest {
                     .contains("<html lang=\"%s\">$error_head<h1>%s</h1><p><a href=\"/\">%s</a>"
                             .formatted(
                                     tag,
-                                    texts.get("app:not-shown").general(),
-                                    texts.get("app:start-page").general()));
+                                    texts.get("app:not-shown").defaultForm(),
+                                    texts.get("app:start-page").defaultForm()));
         }
     }
 
@@ -141,7 +141,7 @@ class NginxConfTest {
         assertThat(Integer.parseInt(value("client_max_body_size").replace("m", "")) << 20)
                 .isGreaterThan(GrpcLimits.REQUEST_BYTES_MAX);
         assertThat(Integer.parseInt(value("grpc_read_timeout").replace("s", "")))
-                .isGreaterThan((int) CallTimes.MAX.toSeconds());
+                .isGreaterThan((int) CallTimeouts.MAX.toSeconds());
         assertThat(conf).contains("large_client_header_buffers 2 8k;");
         assertThat(GrpcLimits.METADATA_BYTES_MAX).isEqualTo(2 * 8 * 1024);
     }

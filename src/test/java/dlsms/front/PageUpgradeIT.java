@@ -71,7 +71,7 @@ class PageUpgradeIT {
             var shown = new ArrayList<String>();
             for (RealNode node : List.copyOf(cluster.nodes())) {
                 node.terminate();
-                RealNode upgraded = cluster.exchange(node, next);
+                RealNode upgraded = cluster.switchVersion(node, next);
                 upgraded.launch();
                 shown.addAll(load(browser, page));
                 upgraded.awaitReady();

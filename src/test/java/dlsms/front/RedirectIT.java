@@ -3,7 +3,7 @@ package dlsms.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +27,8 @@ class RedirectIT {
     @BeforeEach
     void issueKeys(@TempDir Path folder) throws Exception {
         assumeTrue(Nginx.isThere(), "no nginx here");
-        keys = Authority.in(folder.resolve("ca"), Instant.now()).issue("n1", List.of("localhost"), Instant.now());
+        keys = CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now())
+                .issue("n1", List.of("localhost"), Instant.now());
     }
 
     @Test

@@ -3,7 +3,7 @@ package dlsms.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.ServerTrust;
 import dlsms.tier.Tier;
 import io.grpc.Grpc;
@@ -35,7 +35,7 @@ class SlowHandshakeIT {
     @BeforeEach
     void startNode(@TempDir Path folder) throws Exception {
         assumeTrue(Nginx.isThere(), "no nginx here");
-        keys = Authority.in(folder.resolve("ca"), Instant.now())
+        keys = CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now())
                 .issue("n1", List.of("localhost", "127.0.0.1"), Instant.now());
         node = own(new FakeNode());
     }
@@ -89,7 +89,7 @@ class SlowHandshakeIT {
 
     private void assertServedOnce(Nginx nginx, String method, String path, int bytes) throws Exception {
         var client = own(HttpClient.newBuilder()
-                .sslContext(ServerTrust.in(keys.resolve("ca.crt")))
+                .sslContext(ServerTrust.fromFile(keys.resolve("ca.crt")))
                 .build());
         var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + nginx.httpPort() + path))
                 .method(method, BodyPublishers.ofByteArray(new byte[bytes]))

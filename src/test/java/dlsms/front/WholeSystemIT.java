@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.process.NodeClient;
-import dlsms.process.PythonWalk;
+import dlsms.process.PythonClientRunner;
 import dlsms.process.RealCluster;
 import dlsms.process.ReservationLoad;
 import dlsms.process.Tool;
@@ -51,7 +51,7 @@ class WholeSystemIT {
     @AfterAll
     static void removeImage() {
         if (image != null) {
-            RealCluster.removeBelow(image.home());
+            RealCluster.deleteContents(image.home());
         }
     }
 
@@ -63,9 +63,9 @@ class WholeSystemIT {
     }
 
     private void walk(boolean sendsToken) {
-        PythonWalk.prepare(folder).ifPresent(client -> {
+        PythonClientRunner.prepare(folder).ifPresent(client -> {
             var address = "127.0.0.1:" + system.nginx().grpcPort();
-            var result = client.walk(address, system.cluster().operatorToken(), sendsToken);
+            var result = client.run(address, system.cluster().operatorToken(), sendsToken);
             assertThat(result.exitCode())
                     .as(() -> result.output() + system.tailOfLogs())
                     .isZero();
@@ -131,7 +131,7 @@ class WholeSystemIT {
             assertThat(views)
                     .extracting(GetStatusResponse::getStateHash)
                     .containsOnly(views.getFirst().getStateHash());
-            load.assertEachIsThereOnce();
+            load.assertEachWriteAppliedOnce();
             compareWithPostgres();
         } finally {
             clients.forEach(NodeClient::close);

@@ -77,7 +77,7 @@ class BadRequestsTest {
             """)
     void invalidPathQueryOrVerbIsRefused(String verb, String path, int status, String reason) throws Exception {
         JsonObject problem = json(raw(verb + " " + path + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
-                + "Authorization: Bearer " + node.token(ALICE, dlsms.core.seat.value.Role.STUDENT) + "\r\n\r\n"));
+                + "Authorization: Bearer " + node.token(ALICE, dlsms.core.model.value.Role.STUDENT) + "\r\n\r\n"));
         assertThat(problem.get("status").getAsInt()).isEqualTo(status);
         assertThat(problem.get("reason").getAsString()).isEqualTo(reason);
     }
@@ -163,7 +163,8 @@ class BadRequestsTest {
     @Test
     void quotedSeatIdAndAnEndTimeOf2400AreAccepted() {
         String body = "{\"seat_id\":\"4\",\"start_time\":\"%s\",\"end_time\":\"%s\"}";
-        String day = node.one.clock.now().plus(Duration.ofDays(1)).toString().substring(0, 10);
+        String day =
+                node.testNode.clock.now().plus(Duration.ofDays(1)).toString().substring(0, 10);
         HttpResponse<String> response =
                 node.send(post(node.by(ALICE, "/v1/reservations"), body.formatted(day + " 23:00", day + "T24:00")));
         assertThat(response.body()).contains("T00:00:00Z\",\"status\"");

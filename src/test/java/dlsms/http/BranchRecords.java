@@ -18,7 +18,7 @@ import java.util.Set;
 record BranchRecords(String branch, String marker, JsonObject fields) {
 
     /** The fields with which a request refers to something in a branch. */
-    static final Set<String> IN_BRANCH = Set.of(
+    static final Set<String> BRANCH_FIELDS = Set.of(
             "branch",
             "seat_id",
             "reservation_id",
@@ -40,7 +40,7 @@ record BranchRecords(String branch, String marker, JsonObject fields) {
                 .get("id")
                 .getAsInt();
         staff.ok("POST /v1/bookingRules:set", "{'branch':'%s','approval_hours':48}".formatted(branch));
-        Instant start = node.one.clock.now().truncatedTo(ChronoUnit.DAYS).plus(58, ChronoUnit.HOURS);
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(58, ChronoUnit.HOURS);
         String times = "'start_time':'%s','end_time':'%s'".formatted(start, start.plusSeconds(3_600));
         int reservation = student.ok("POST /v1/reservations", "{'seat_id':%d,%s}".formatted(seat, times))
                 .get("id")
@@ -88,7 +88,7 @@ record BranchRecords(String branch, String marker, JsonObject fields) {
     }
 
     /** Returns a request in which every field that has a sample refers to these records. */
-    JsonObject request(EveryTransport.Endpoint endpoint) {
+    JsonObject request(ApiMethodInvoker.Endpoint endpoint) {
         var request = new JsonObject();
         for (FieldDescriptor field : endpoint.method().getInputType().getFields()) {
             // The original system's routes always act for the caller.

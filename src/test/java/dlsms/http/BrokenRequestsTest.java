@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.Role;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -74,10 +74,10 @@ class BrokenRequestsTest {
     @Test
     void partialRequestIsReleasedWhenItsConnectionCloses() throws Exception {
         try (Socket socket = begin(head("Content-Length: 100") + "{\"seat_id\":")) {
-            await().until(() -> node.bytesHeld() > 0);
+            await().until(() -> node.bufferedBytes() > 0);
             socket.shutdownOutput();
         }
-        await().until(() -> node.bytesHeld() == 0);
+        await().until(() -> node.bufferedBytes() == 0);
     }
 
     @Test
@@ -109,7 +109,7 @@ class BrokenRequestsTest {
                     .asString()
                     .isEqualTo(refused);
             // The memory must be released although the connection is still open.
-            await().until(() -> node.bytesHeld() == 0);
+            await().until(() -> node.bufferedBytes() == 0);
         }
     }
 

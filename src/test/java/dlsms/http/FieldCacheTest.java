@@ -27,10 +27,10 @@ class FieldCacheTest {
 
     @Test
     void tagDependsOnEveryFieldButNotOnTheNode() {
-        assertThat(cache.encode(branch("a", LONG)).tag())
-                .isEqualTo(new FieldCache().encode(branch("a", LONG)).tag())
-                .isNotEqualTo(cache.encode(branch("b", LONG)).tag())
-                .isNotEqualTo(cache.encode(branch("a", LONG + "y")).tag());
+        assertThat(cache.encode(branch("a", LONG)).etag())
+                .isEqualTo(new FieldCache().encode(branch("a", LONG)).etag())
+                .isNotEqualTo(cache.encode(branch("b", LONG)).etag())
+                .isNotEqualTo(cache.encode(branch("a", LONG + "y")).etag());
     }
 
     @Test

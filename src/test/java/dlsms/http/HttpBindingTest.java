@@ -8,7 +8,9 @@ class HttpBindingTest {
 
     @Test
     void slowFilesAreNotPrecededBySpaces() {
-        assertThat(HttpBinding.all().stream().filter(HttpBinding::isPadded).map(HttpBinding::name))
+        assertThat(HttpBinding.all().stream()
+                        .filter(HttpBinding::allowsKeepalivePadding)
+                        .map(HttpBinding::name))
                 .anyMatch(name -> name.endsWith("ImportReservations"))
                 .noneMatch(name -> name.endsWith("ExportReservations"));
     }

@@ -3,10 +3,10 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import java.net.http.HttpRequest;
@@ -22,8 +22,8 @@ public record JsonCalls(WebNode node, String token) {
 
     /** Registers a student whose ID and name are {@code id}. */
     public static JsonCalls student(WebNode node, String id) {
-        var register = new SeatCommand.Register(id, id, "hash", Role.STUDENT);
-        var made = (Result.Ok<User>) node.one
+        var register = new LibraryCommand.Register(id, id, "hash", Role.STUDENT);
+        var made = (Result.Ok<User>) node.testNode
                 .gateway
                 .propose(
                         Call.bySystem("", Duration.ofMinutes(1)),

@@ -50,7 +50,7 @@ class JsonPrinterTest {
                 Message message = filled(empty(type).newBuilderForType(), percent);
                 var expected =
                         new String(REFERENCE.print(message).getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-                for (EncodedMessage encoded : List.of(EncodedMessage.of(message), cache.encode(message))) {
+                for (ResponseBody encoded : List.of(ResponseBody.of(message), cache.encode(message))) {
                     assertThat(encoded.plain().toString()).as(type.getName()).isEqualTo(expected);
                     try (var gzip = new GZIPInputStream(
                             new ByteArrayInputStream(encoded.gzip().getBytes()))) {

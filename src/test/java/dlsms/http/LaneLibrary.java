@@ -21,17 +21,17 @@ public final class LaneLibrary {
     }
 
     /** Posts a request as staff, and fails the test if it is refused. */
-    public JsonObject staff(String path, String body) {
+    public JsonObject postAsStaff(String path, String body) {
         var response = node.send(post(node.byStaff(path), body.replace('\'', '"')));
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
         return json(response);
     }
 
-    public JsonObject by(int student, String path, String body) {
+    public JsonObject postAs(int student, String path, String body) {
         return json(node.send(post(node.by(student, path), body.replace('\'', '"'))));
     }
 
-    public JsonObject anybody(String path, String body) {
+    public JsonObject postAnonymously(String path, String body) {
         return json(node.send(post(node.request(path), body.replace('\'', '"'))));
     }
 
@@ -39,12 +39,14 @@ public final class LaneLibrary {
         return json(node.send(node.by(student, path)));
     }
 
-    public int seat(String fields) {
-        return staff("/v1/branches/Lane/seats", "{" + fields + "}").get("id").getAsInt();
+    public int addSeat(String fields) {
+        return postAsStaff("/v1/branches/Lane/seats", "{" + fields + "}")
+                .get("id")
+                .getAsInt();
     }
 
-    public void rules(String fields) {
-        staff("/v1/bookingRules:set", "{'branch':'Lane'," + fields + "}");
+    public void setRules(String fields) {
+        postAsStaff("/v1/bookingRules:set", "{'branch':'Lane'," + fields + "}");
     }
 
     /**
@@ -53,8 +55,8 @@ public final class LaneLibrary {
      * @param more additional JSON fields, each preceded by a comma
      */
     public JsonObject reserve(int student, int seat, Duration ahead, String more) {
-        Instant start = node.one.clock.now().plus(ahead);
-        return by(
+        Instant start = node.testNode.clock.now().plus(ahead);
+        return postAs(
                 student,
                 "/v1/reservations",
                 "{'seat_id':%d,'start_time':'%s','end_time':'%s'%s}"
@@ -71,8 +73,10 @@ public final class LaneLibrary {
         return "/v1/reservations/" + reservation.get("id").getAsInt();
     }
 
-    public String key(String kind, String area) {
-        return staff("/v1/deviceKeys", "{'name':'Door','kind':'%s','branch':'Lane','area':'%s'}".formatted(kind, area))
+    public String createDeviceKey(String kind, String area) {
+        return postAsStaff(
+                        "/v1/deviceKeys",
+                        "{'name':'Door','kind':'%s','branch':'Lane','area':'%s'}".formatted(kind, area))
                 .get("key")
                 .getAsString();
     }
@@ -83,12 +87,13 @@ public final class LaneLibrary {
     }
 
     /** Advances the node's clock, and waits until the reservation has the given status. */
-    public void after(int minutes, String reservation, String status) {
-        node.one.clock.forward(Duration.ofMinutes(minutes));
+    public void advanceAndAwait(int minutes, String reservation, String status) {
+        node.testNode.clock.advance(Duration.ofMinutes(minutes));
         await("status " + status)
                 .atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
-                .until(() -> said(json(node.send(node.byStaff(reservation)))).equals(status));
+                .until(() ->
+                        resultOf(json(node.send(node.byStaff(reservation)))).equals(status));
     }
 
     /** Returns the kinds of a student's notices. */
@@ -99,7 +104,7 @@ public final class LaneLibrary {
     }
 
     /** Returns the refusal's reason, the gate passage's effect or the reservation's status, or else "done". */
-    public static String said(JsonObject answer) {
+    public static String resultOf(JsonObject answer) {
         return Stream.of("reason", "effect", "status")
                 .filter(answer::has)
                 .map(field -> answer.get(field).getAsString())
@@ -108,7 +113,7 @@ public final class LaneLibrary {
     }
 
     public JsonObject sitDown(int student, int seat) {
-        Instant end = node.one.clock.now().plus(Duration.ofHours(2));
-        return by(student, "/v1/seats/" + seat + ":sitDown", "{'end_time':'%s'}".formatted(end));
+        Instant end = node.testNode.clock.now().plus(Duration.ofHours(2));
+        return postAs(student, "/v1/seats/" + seat + ":sitDown", "{'end_time':'%s'}".formatted(end));
     }
 }

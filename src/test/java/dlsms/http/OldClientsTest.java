@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.feature.account.Access;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import dlsms.wire.v1.Branch;
 import dlsms.wire.v1.ListNoticesResponse;
 import dlsms.wire.v1.Notice;
@@ -73,7 +73,7 @@ class OldClientsTest {
     void responseOfALaterMethodIsUnchanged() {
         Branch branch = Branch.newBuilder().setId("main").build();
         assertThat(SAMPLE.print(branch))
-                .contains(EncodedMessage.of(branch).plain().toString());
+                .contains(ResponseBody.of(branch).plain().toString());
     }
 
     @Test
@@ -93,7 +93,7 @@ class OldClientsTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.3", "0.4"})
     void pinnedFieldsStillHaveTheirSchemasAndAreStillRequired(String release) {
-        Map<String, List<String>> today = withoutValues(PinnedSchemas.of(Documented.DOCUMENT));
+        Map<String, List<String>> today = withoutValues(PinnedSchemas.of(OpenApiValidator.DOCUMENT));
         assertThat(withoutValues(PinnedSchemas.ofRelease(release)))
                 .hasSizeGreaterThan(100)
                 .allSatisfy((schema, fields) -> assertThat(today.get(schema)).containsAll(fields));
@@ -223,7 +223,7 @@ class OldClientsTest {
     }
 
     private WebNode start(OldClients clients) throws IOException {
-        return new WebNode(OneNode.withSampleData(folder), 0, Access.SignIn.BY_PASSWORD, clients);
+        return new WebNode(TestNode.withSampleData(folder), 0, Access.SignInConfig.PASSWORD_ONLY, clients);
     }
 
     private static HttpRequest.Builder old(HttpRequest.Builder request) {

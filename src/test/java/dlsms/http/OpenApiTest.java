@@ -58,7 +58,7 @@ class OpenApiTest {
         collect(DOCUMENT, references);
         assertThat(references)
                 .hasSizeGreaterThan(30)
-                .allSatisfy(reference -> assertThat(Documented.resolved(OpenApi.object("$ref", reference)))
+                .allSatisfy(reference -> assertThat(OpenApiValidator.resolve(OpenApi.object("$ref", reference)))
                         .as(reference)
                         .isNotNull());
     }
@@ -116,7 +116,7 @@ class OpenApiTest {
     }
 
     private static List<String> required(JsonObject schema) {
-        return Documented.required(schema).asList().stream()
+        return OpenApiValidator.required(schema).asList().stream()
                 .map(JsonElement::getAsString)
                 .toList();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an address under {@code /static/} always has the same content. */
-class PageBundlesTest extends OnOneNode {
+class PageBundlesTest extends SingleNodeTestBase {
 
     private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]+)\"");
 

@@ -3,10 +3,10 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Permission;
-import dlsms.http.EveryTransport.Answer;
-import dlsms.http.EveryTransport.Endpoint;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Permission;
+import dlsms.http.ApiMethodInvoker.Endpoint;
+import dlsms.http.ApiMethodInvoker.Response;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import dlsms.service.methods.MethodRule;
@@ -55,7 +55,7 @@ class PermissionsIT {
             "ExportBookingRules");
 
     private static WebNode node;
-    private static EveryTransport transports;
+    private static ApiMethodInvoker transports;
 
     /** @param permissions the names of the permissions that the role should have */
     private record Holder(String name, JsonCalls calls, String permissions, boolean isEverywhere) {
@@ -76,7 +76,8 @@ class PermissionsIT {
         }
 
         boolean namesBranch() {
-            return request().keySet().stream().anyMatch(BranchRecords.IN_BRANCH::contains) && !isOf(WITHOUT_RECORDS);
+            return request().keySet().stream().anyMatch(BranchRecords.BRANCH_FIELDS::contains)
+                    && !isOf(WITHOUT_RECORDS);
         }
 
         boolean namesUser() {
@@ -99,7 +100,7 @@ class PermissionsIT {
             return needsPermission() && (!holder.has(endpoint.rule()) || namesBranch() && !worksThere());
         }
 
-        Answer run() throws IOException {
+        Response run() throws IOException {
             return transports.call(endpoint, holder.calls(), request());
         }
 
@@ -112,7 +113,7 @@ class PermissionsIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         node = WebNode.withSampleData(folder);
-        transports = new EveryTransport(node);
+        transports = new ApiMethodInvoker(node);
     }
 
     @AfterAll
@@ -174,7 +175,7 @@ class PermissionsIT {
         softly.assertAll();
     }
 
-    private static void assertRefused(SoftAssertions softly, Trial trial, Answer answer) {
+    private static void assertRefused(SoftAssertions softly, Trial trial, Response answer) {
         boolean isAtTheDoor = trial.endpoint().rule().callers() == Callers.PERMITTED
                 && !trial.holder().has(trial.endpoint().rule());
         // Otherwise an incomplete request may be refused for that reason first.
@@ -184,7 +185,7 @@ class PermissionsIT {
         }
     }
 
-    private static void assertAdmitted(SoftAssertions softly, Trial trial, Answer answer) {
+    private static void assertAdmitted(SoftAssertions softly, Trial trial, Response answer) {
         boolean isRead = trial.endpoint().rule().effect() == MethodRule.Effect.READS;
         // Some methods are only for one's own account, and a record that is gone belongs to no branch.
         if (answer.isForbidden()
@@ -200,9 +201,9 @@ class PermissionsIT {
     }
 
     private static long stateHash() {
-        return ((Result.Ok<Long>) node.one
+        return ((Result.Ok<Long>) node.testNode
                         .gateway
-                        .read(Call.bySystem("", Duration.ofMinutes(1)), SeatState::hash)
+                        .read(Call.bySystem("", Duration.ofMinutes(1)), LibraryState::hash)
                         .join())
                 .value();
     }

@@ -39,7 +39,7 @@ final class PinnedSchemas {
 
     /** Returns the lines that are pinned for a release. */
     static List<String> ofRelease(String release) {
-        return OldClients.pinned(release)
+        return OldClients.readPinnedSchemas(release)
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
@@ -50,7 +50,7 @@ final class PinnedSchemas {
             return;
         }
         JsonObject schema = schemas.getAsJsonObject(name);
-        List<String> required = Documented.required(schema).asList().stream()
+        List<String> required = OpenApiValidator.required(schema).asList().stream()
                 .map(JsonElement::getAsString)
                 .toList();
         var line = new StringJoiner(" ").add(name);

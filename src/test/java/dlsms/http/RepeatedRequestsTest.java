@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a request that is repeated with the same idempotency key runs once and is marked as replayed. */
-class RepeatedRequestsTest extends OnOneNode {
+class RepeatedRequestsTest extends SingleNodeTestBase {
 
     private static boolean isReplayed(HttpResponse<String> answer) {
         return answer.headers().firstValue("Idempotency-Replayed").isPresent();
@@ -67,7 +67,7 @@ class RepeatedRequestsTest extends OnOneNode {
         Supplier<HttpResponse<String>> code =
                 () -> node.send(post(node.byStaff("/v1/users/2:createCode").header("Idempotency-Key", "k"), ""));
         String first = code.get().body();
-        node.one.clock.forward(Duration.ofHours(1));
+        node.testNode.clock.advance(Duration.ofHours(1));
         assertThat(code.get().body()).isEqualTo(first);
     }
 
@@ -89,7 +89,7 @@ class RepeatedRequestsTest extends OnOneNode {
         String token = json(node.send(post(node.request("/v1/sessions"), session)))
                 .get("token")
                 .getAsString();
-        node.one.clock.forward(Duration.ofSeconds(2));
+        node.testNode.clock.advance(Duration.ofSeconds(2));
         Supplier<HttpRequest.Builder> mine =
                 () -> node.request("/v1/users/me:setPassword").header("Authorization", "Bearer " + token);
         String change = "{\"old_password\":\"%s\",\"password\":\"battery staple\"}";

@@ -3,7 +3,7 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.TlsFolder;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,11 +45,12 @@ class SecureHttpTest {
         issue(Instant.now());
         keys = new TlsFolder(folder.resolve("ca/n1"));
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        node.port().listen(address, keys.now().callers().managers());
+        node.port().listen(address, keys.current().callers().keyManagerFactory());
     }
 
     private void issue(Instant now) throws IOException {
-        Authority.in(folder.resolve("ca"), now).issue("n1", List.of("localhost", "127.0.0.1"), now);
+        CertificateAuthority.openOrCreate(folder.resolve("ca"), now)
+                .issue("n1", List.of("localhost", "127.0.0.1"), now);
     }
 
     @AfterEach
@@ -111,9 +112,10 @@ class SecureHttpTest {
         var before = serverCertificate();
         issue(Instant.now());
         keys.reloadIfChanged(Instant.now());
-        node.port().renew(keys.now().callers().managers());
+        node.port().updateKeys(keys.current().callers().keyManagerFactory());
         await().until(() -> !serverCertificate().equals(before));
-        assertThat(serverCertificate()).isEqualTo(keys.now().callers().chain().getFirst());
+        assertThat(serverCertificate())
+                .isEqualTo(keys.current().callers().chain().getFirst());
     }
 
     private X509Certificate serverCertificate() throws Exception {
@@ -135,7 +137,7 @@ class SecureHttpTest {
     private SSLContext trust() throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        store.setCertificateEntry("ca", keys.now().authorities().getFirst());
+        store.setCertificateEntry("ca", keys.current().authorities().getFirst());
         var factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
         var context = SSLContext.getInstance("TLS");

@@ -70,16 +70,16 @@ class SessionCookieTest {
 
     @Test
     void corsAllowsOnlyConfiguredOrigins() {
-        var friend = node.send(node.request("/v1/openapi.json").header("Origin", WebNode.FRIEND));
+        var friend = node.send(node.request("/v1/openapi.json").header("Origin", WebNode.ALLOWED_ORIGIN));
         var stranger = node.send(node.request("/v1/openapi.json").header("Origin", "https://elsewhere.example"));
 
         var asks = node.request("/v1/reservations")
-                .header("Origin", WebNode.FRIEND)
+                .header("Origin", WebNode.ALLOWED_ORIGIN)
                 .header("Access-Control-Request-Method", "POST")
                 .method("OPTIONS", HttpRequest.BodyPublishers.noBody());
         assertThat(node.send(asks).headers().firstValue("Access-Control-Allow-Headers"))
                 .hasValueSatisfying(allowed -> assertThat(allowed).contains("Authorization"));
-        assertThat(friend.headers().firstValue("Access-Control-Allow-Origin")).hasValue(WebNode.FRIEND);
+        assertThat(friend.headers().firstValue("Access-Control-Allow-Origin")).hasValue(WebNode.ALLOWED_ORIGIN);
         assertThat(friend.headers().firstValue("Access-Control-Allow-Credentials"))
                 .isEmpty();
         assertThat(stranger.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();

@@ -4,33 +4,34 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
 import dlsms.browser.CachedPages;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Access;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.seats.SeatFeed;
+import dlsms.http.signin.SignInRoutes;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.FastPasswords;
+import dlsms.integration.auth.OidcAuthenticator;
+import dlsms.integration.auth.OidcClientConfig;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.Passwords;
-import dlsms.integration.auth.QuickPasswords;
 import dlsms.integration.auth.Tokens;
-import dlsms.integration.auth.UniversityAccounts;
-import dlsms.integration.auth.UniversityClient;
 import dlsms.integration.projection.PostgresUrl;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.original.OriginalRoutes;
 import dlsms.process.ReleasedVersion;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
-import dlsms.service.WallClocks;
+import dlsms.service.LocalTimeResolver;
+import dlsms.service.TestNode;
 import dlsms.service.grpc.GrpcApi;
-import dlsms.service.grpc.WholeApi;
+import dlsms.service.grpc.TestApi;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -63,13 +64,13 @@ public final class WebNode implements AutoCloseable {
     public static final int BOB = 2;
 
     /** The origin of another site that CORS allows. */
-    public static final String FRIEND = "https://app.example.org";
+    public static final String ALLOWED_ORIGIN = "https://app.example.org";
 
-    public final OneNode one;
+    public final TestNode testNode;
     public final SeatFeed feed;
     public final Access access;
 
-    private final Passwords passwords = QuickPasswords.pool();
+    private final Passwords passwords = FastPasswords.pool();
     private final Backups backups;
     private final GrpcApi api;
     private final Tokens tokens;
@@ -77,23 +78,23 @@ public final class WebNode implements AutoCloseable {
     private final CachedPages cachedPages = new CachedPages();
     private final HttpClient client = HttpClient.newHttpClient();
 
-    public WebNode(OneNode one) throws IOException {
-        this(one, 0, Access.SignIn.BY_PASSWORD);
+    public WebNode(TestNode one) throws IOException {
+        this(one, 0, Access.SignInConfig.PASSWORD_ONLY);
     }
 
-    public WebNode(OneNode one, int listen, Access.SignIn ways) throws IOException {
+    public WebNode(TestNode one, int listen, Access.SignInConfig ways) throws IOException {
         this(one, listen, ways, OldClients.of("0.4"));
     }
 
-    WebNode(OneNode one, int listen, Access.SignIn ways, OldClients oldClients) throws IOException {
-        this.one = one;
+    WebNode(TestNode one, int listen, Access.SignInConfig ways, OldClients oldClients) throws IOException {
+        this.testNode = one;
         tokens = new Tokens(
                 one.secrets(),
                 one.gateway.machine()::cluster,
                 one.clock::now,
-                Duration.ofDays(Tokens.STAY_DAYS_DEFAULT));
-        backups = new Backups(one.useCases.gateway(), Pieces::new);
-        var gate = new Gate(TrustedProxies.parse(TrustedProxies.USUAL), Long.MAX_VALUE);
+                Duration.ofDays(Tokens.DEFAULT_PERSISTENT_SESSION_DAYS));
+        backups = new Backups(one.useCases.gateway(), FakeBackup::new);
+        var gate = new Gate(TrustedProxies.parse(TrustedProxies.DEFAULT), Long.MAX_VALUE);
         access = Access.of(
                 one.gateway,
                 tokens,
@@ -102,18 +103,18 @@ public final class WebNode implements AutoCloseable {
                 one.useCases.messageSettings().ownerMails(),
                 false);
         feed = new SeatFeed(one.gateway);
-        api = WholeApi.of(one, backups, access, gate, feed);
+        api = TestApi.of(one, backups, access, gate, feed);
         port = new HttpPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), listen), Map.of(), gate);
-        var calls = api.directCalls(new Unwatched());
+        var calls = api.directCalls(new NoOpInterceptor());
         port.open(
                 calls,
                 OriginalRoutes::all,
-                new WallClocks(one.gateway),
-                List.of(FRIEND),
-                SignInPages.routes(access, calls),
+                new LocalTimeResolver(one.gateway),
+                List.of(ALLOWED_ORIGIN),
+                SignInRoutes.routes(access, calls),
                 one.gateway::translations,
                 oldClients);
-        port.currentRouter().route().order(StaticPages.ORDER - 1).handler(cachedPages);
+        port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 1).handler(cachedPages);
     }
 
     /** Serves the pages without the shortcuts of {@link CachedPages}. Call this before a browser opens a page. */
@@ -130,7 +131,7 @@ public final class WebNode implements AutoCloseable {
     public Runnable servePagesOf(ReleasedVersion version) {
         Path pages = version.home().resolve("target/classes/dlsms/pages");
         Map<String, String> html = Map.of("/", "/index.html", "/staff", "/staff.html");
-        return port.currentRouter().route().order(StaticPages.ORDER - 2).handler(context -> {
+        return port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 2).handler(context -> {
             String path = context.request().path();
             Path file = Path.of(pages + html.getOrDefault(path, path));
             if (Files.isRegularFile(file) && !path.equals("/worker.js")) {
@@ -150,7 +151,7 @@ public final class WebNode implements AutoCloseable {
     /** Returns a list to which the path of each further request is added. */
     public List<String> recordRequests() {
         var paths = new CopyOnWriteArrayList<String>();
-        port.currentRouter().route().order(StaticPages.ORDER - 3).handler(context -> {
+        port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 3).handler(context -> {
             paths.add(context.request().path());
             context.next();
         });
@@ -159,44 +160,47 @@ public final class WebNode implements AutoCloseable {
 
     /** Leaves further requests for paths that match a pattern unanswered. */
     public void neverAnswer(String path) {
-        port.currentRouter().routeWithRegex(path).order(StaticPages.ORDER - 2).handler(context -> {});
+        port.currentRouter()
+                .routeWithRegex(path)
+                .order(StaticPages.ROUTE_ORDER - 2)
+                .handler(context -> {});
     }
 
     /** Answers further requests for paths that match a pattern with 429, as nginx does in an overload. */
     public void refuseAsBusy(String path) {
         port.currentRouter()
                 .routeWithRegex(path)
-                .order(StaticPages.ORDER - 2)
+                .order(StaticPages.ROUTE_ORDER - 2)
                 .handler(context -> context.response().setStatusCode(429).end());
     }
 
     public static WebNode withSampleData(Path folder) throws IOException {
-        return new WebNode(OneNode.withSampleData(folder));
+        return new WebNode(TestNode.withSampleData(folder));
     }
 
     /** Starts a node that also projects its events to PostgreSQL. */
     public static WebNode withPostgres(Path folder, PostgresUrl url) throws IOException {
-        return new WebNode(OneNode.withPostgres(folder, url));
+        return new WebNode(TestNode.withPostgres(folder, url));
     }
 
     /** Starts a node at which students sign in with their university account. */
-    public static WebNode of(Path folder, int listen, UniversityClient university) throws IOException {
-        var accounts = Optional.of(new UniversityAccounts(university));
-        return of(folder, listen, new Access.SignIn(accounts, Optional.empty(), PasswordUse.STAFF));
+    public static WebNode of(Path folder, int listen, OidcClientConfig university) throws IOException {
+        var accounts = Optional.of(new OidcAuthenticator(university));
+        return of(folder, listen, new Access.SignInConfig(accounts, Optional.empty(), PasswordSignInScope.STAFF));
     }
 
-    public static WebNode of(Path folder, int listen, Access.SignIn ways) throws IOException {
-        var node = new WebNode(OneNode.withSampleData(folder), listen, ways);
+    public static WebNode of(Path folder, int listen, Access.SignInConfig ways) throws IOException {
+        var node = new WebNode(TestNode.withSampleData(folder), listen, ways);
         node.servePagesUnchanged();
         return node;
     }
 
     /** Starts a node with no seats and no accounts, as after a first start. */
     public static WebNode empty(Path folder) throws IOException {
-        return new WebNode(OneNode.empty(folder));
+        return new WebNode(TestNode.empty(folder));
     }
 
-    private static final class Unwatched implements ServerInterceptor {
+    private static final class NoOpInterceptor implements ServerInterceptor {
 
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -206,14 +210,14 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** A fake backup of three pieces. */
-    private static final class Pieces implements Backups.Source {
+    private static final class FakeBackup implements Backups.Source {
 
-        private int left = 3;
+        private int remaining = 3;
 
         @Override
         public Optional<byte[]> next() {
-            left -= 1;
-            return left < 0 ? Optional.empty() : Optional.of(new byte[100_000]);
+            remaining -= 1;
+            return remaining < 0 ? Optional.empty() : Optional.of(new byte[100_000]);
         }
 
         @Override
@@ -221,7 +225,7 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** Returns the bytes that are buffered for requests in progress and their responses. */
-    public long bytesHeld() {
+    public long bufferedBytes() {
         return api.bytesHeld();
     }
 
@@ -253,7 +257,7 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** Sets the cookie of a new session in the browser. */
-    public void giveSession(Browser browser, int user, Role role) {
+    public void setSessionCookie(Browser browser, int user, Role role) {
         String url = uri("/").toString();
         browser.tell(
                 "Network.setCookie",
@@ -263,17 +267,17 @@ public final class WebNode implements AutoCloseable {
     /**
      * Returns the path of an action link, as in an email. It is valid only if the user has never signed out everywhere.
      */
-    public String link(int user, ActionLink.Action action, int target, Instant moment) {
-        var links = new ActionLinks(() -> one.secrets().get().getFirst());
+    public String actionLink(int user, ActionLink.Action action, int target, Instant moment) {
+        var links = new ActionLinks(() -> testNode.secrets().get().getFirst());
         var link = new ActionLink(
-                action, new UserId(user), target, moment, one.clock.now().plusSeconds(200_000));
-        return links.path(link, new User(link.user(), "", "", "", Role.STUDENT, Instant.EPOCH, AccountStanding.NEW));
+                action, new UserId(user), target, moment, testNode.clock.now().plusSeconds(200_000));
+        return links.path(link, new User(link.user(), "", "", "", Role.STUDENT, Instant.EPOCH, AccountDetails.NEW));
     }
 
     /** Sends a request, and validates the response against the OpenAPI document. */
     public HttpResponse<String> send(HttpRequest.Builder request) {
         HttpResponse<String> response = send(request, BodyHandlers.ofString());
-        Documented.check(request.build(), response);
+        OpenApiValidator.check(request.build(), response);
         return response;
     }
 
@@ -306,7 +310,7 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** Refuses new calls, which is the first step of a node's shutdown. */
-    public void stops() {
+    public void beginShutdown() {
         port.refuseNewCalls();
     }
 
@@ -317,13 +321,13 @@ public final class WebNode implements AutoCloseable {
         api.close();
         feed.close();
         passwords.close();
-        one.close();
+        testNode.close();
     }
 
     /** Marks a user's email address as bounced, as the leader does after a bounce report. */
     public void bounce(int user, String email) {
-        var mark = new SeatCommand.MarkAddress(new UserId(user), email, true);
-        one.gateway
+        var mark = new LibraryCommand.MarkAddress(new UserId(user), email, true);
+        testNode.gateway
                 .propose(Call.bySystem("", Duration.ofSeconds(20)), mark, answer -> true)
                 .join();
     }

@@ -2,12 +2,12 @@ package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.Tokens;
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
 import dlsms.wire.library.GetBranchesRequest;
@@ -30,11 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AuthServiceTest {
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterAll
@@ -50,17 +50,21 @@ class AuthServiceTest {
         assertThat(alice.getStudentId()).isEqualTo("S2021001");
         assertThat(alice.getName()).isEqualTo("Alice Johnson");
         var request = GetUserReservationsRequest.newBuilder().setUserId(1).build();
-        assertThat(loopback.nobody().withToken(alice.getToken()).reservations().getUserReservations(request))
+        assertThat(loopback.anonymous()
+                        .withToken(alice.getToken())
+                        .reservations()
+                        .getUserReservations(request))
                 .isNotNull();
     }
 
     @Test
     void wrongPasswordAndUnknownIdGetTheSameError() {
         RefusedCall.of(() -> login("S2021001", "password124"))
-                .is(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
+                .assertMatches(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
         RefusedCall.of(() -> login("S9999999", "password123"))
-                .is(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
-        RefusedCall.of(() -> login("", "")).is(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
+                .assertMatches(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
+        RefusedCall.of(() -> login("", ""))
+                .assertMatches(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
     }
 
     @Test
@@ -70,7 +74,7 @@ class AuthServiceTest {
         }
         assertThat(login("S2021001", "\uff50assword123 ").getUserId()).isEqualTo(1);
         RefusedCall.of(() -> login("S2021001", "PASSWORD123"))
-                .is(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
+                .assertMatches(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
     }
 
     @Test
@@ -87,7 +91,7 @@ class AuthServiceTest {
                         .build());
         assertThat(login("S3000001", "correct horse").getUserId()).isEqualTo(carol.getUserId());
         RefusedCall.of(() -> register("S3000001", "correct horse", "Carol", ""))
-                .is(Code.ALREADY_EXISTS, "STUDENT_ID_TAKEN", "Student ID already exists");
+                .assertMatches(Code.ALREADY_EXISTS, "STUDENT_ID_TAKEN", "Student ID already exists");
     }
 
     @Test
@@ -133,25 +137,25 @@ class AuthServiceTest {
                 .issue(new Actor(new UserId(1), Role.STUDENT, ""), "S2021001")
                 .orElseThrow();
         var old = new Tokens(
-                loopback.one.secrets(), () -> loopback.one.clock.now().minus(Duration.ofHours(25)));
+                loopback.testNode.secrets(), () -> loopback.testNode.clock.now().minus(Duration.ofHours(25)));
         String expired =
                 old.issue(new Actor(new UserId(1), Role.STUDENT, ""), "").orElseThrow();
-        var other = new Tokens(() -> List.of(new byte[32]), loopback.one.clock::now);
+        var other = new Tokens(() -> List.of(new byte[32]), loopback.testNode.clock::now);
         String forged =
                 other.issue(new Actor(new UserId(1), Role.STAFF, ""), "").orElseThrow();
 
-        RefusedCall.of(() -> loopback.nobody().seats().getBranches(branches))
-                .is(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required");
-        RefusedCall.of(() -> loopback.nobody().withToken(expired).seats().getBranches(branches))
-                .is(Code.UNAUTHENTICATED, "TOKEN_EXPIRED", "Token expired");
-        RefusedCall.of(() -> loopback.nobody().withToken(forged).seats().getBranches(branches))
-                .is(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
-        RefusedCall.of(() -> loopback.nobody()
+        RefusedCall.of(() -> loopback.anonymous().seats().getBranches(branches))
+                .assertMatches(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required");
+        RefusedCall.of(() -> loopback.anonymous().withToken(expired).seats().getBranches(branches))
+                .assertMatches(Code.UNAUTHENTICATED, "TOKEN_EXPIRED", "Token expired");
+        RefusedCall.of(() -> loopback.anonymous().withToken(forged).seats().getBranches(branches))
+                .assertMatches(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
+        RefusedCall.of(() -> loopback.anonymous()
                         .with("authorization", "Basic " + good)
                         .seats()
                         .getBranches(branches))
-                .is(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
-        assertThat(loopback.nobody()
+                .assertMatches(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
+        assertThat(loopback.anonymous()
                         .with("authorization", "bearer  " + good)
                         .seats()
                         .getBranches(branches))
@@ -170,8 +174,9 @@ class AuthServiceTest {
                         .build())
                 .getUserId();
 
-        RefusedCall.of(() -> withToken(Loopback.ALICE, Role.STAFF).operator().getStatus(status))
-                .is(Code.PERMISSION_DENIED, "NOT_ALLOWED", "Not allowed for this user");
+        RefusedCall.of(() ->
+                        withToken(GrpcTestNode.ALICE, Role.STAFF).operator().getStatus(status))
+                .assertMatches(Code.PERMISSION_DENIED, "NOT_ALLOWED", "Not allowed for this user");
         assertThat(withToken(desk, Role.STUDENT).operator().getStatus(status)).isNotNull();
         // A staff account that this node has not applied yet: the token's role is used.
         assertThat(withToken(desk + 1_000, Role.STAFF).operator().getStatus(status))
@@ -180,29 +185,29 @@ class AuthServiceTest {
 
     private static Caller withToken(int user, Role role) {
         var actor = new Actor(new UserId(user), role, "");
-        return loopback.nobody().withToken(loopback.tokens.issue(actor, "").orElseThrow());
+        return loopback.anonymous().withToken(loopback.tokens.issue(actor, "").orElseThrow());
     }
 
     @Test
     void callsWithoutATokenAreServedIfConfigured(@TempDir Path folder) {
-        try (var open = Loopback.thatAllowsUnauthenticated(folder)) {
+        try (var open = GrpcTestNode.allowingUnauthenticated(folder)) {
             var branches = GetBranchesRequest.getDefaultInstance();
 
-            assertThat(open.nobody().seats().getBranches(branches).getBranchesList())
+            assertThat(open.anonymous().seats().getBranches(branches).getBranchesList())
                     .hasSize(3);
-            assertThat(open.nobody()
+            assertThat(open.anonymous()
                             .reservations()
                             .getUserReservations(GetUserReservationsRequest.newBuilder()
                                     .setUserId(1)
                                     .build()))
                     .isNotNull();
-            RefusedCall.of(() -> open.nobody().withToken("a.b.c").seats().getBranches(branches))
-                    .is(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
+            RefusedCall.of(() -> open.anonymous().withToken("a.b.c").seats().getBranches(branches))
+                    .assertMatches(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
         }
     }
 
     private static LoginResponse login(String studentId, String password) {
-        return loopback.nobody()
+        return loopback.anonymous()
                 .auth()
                 .login(LoginRequest.newBuilder()
                         .setStudentId(studentId)
@@ -211,7 +216,7 @@ class AuthServiceTest {
     }
 
     private static RegisterResponse register(String studentId, String password, String name, String requestId) {
-        return loopback.nobody()
+        return loopback.anonymous()
                 .auth()
                 .register(RegisterRequest.newBuilder()
                         .setStudentId(studentId)
@@ -222,7 +227,7 @@ class AuthServiceTest {
     }
 
     private static VerifyResponse verify(String token) {
-        return loopback.nobody()
+        return loopback.anonymous()
                 .auth()
                 .verify(VerifyRequest.newBuilder().setToken(token).build());
     }

@@ -3,7 +3,7 @@ package dlsms.original;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddToWaitlistRequest;
 import dlsms.wire.library.GetUserWaitlistRequest;
@@ -27,15 +27,15 @@ class NotifyServiceTest {
     @TempDir
     private Path folder;
 
-    private Loopback loopback;
+    private GrpcTestNode loopback;
     private Caller alice;
     private Caller bob;
 
     @BeforeEach
     void start() {
-        loopback = Loopback.withSampleData(folder);
-        alice = loopback.student(Loopback.ALICE);
-        bob = loopback.student(Loopback.BOB);
+        loopback = GrpcTestNode.withSampleData(folder);
+        alice = loopback.student(GrpcTestNode.ALICE);
+        bob = loopback.student(GrpcTestNode.BOB);
     }
 
     @AfterEach
@@ -45,9 +45,9 @@ class NotifyServiceTest {
 
     @Test
     void waitlistEntryForASeatIncludesItsBranch() {
-        WaitlistEntry entry = add(forSeat(Loopback.ALICE).setDesiredTime("2026-12-01T10:00:00+01:00"));
+        WaitlistEntry entry = add(forSeat(GrpcTestNode.ALICE).setDesiredTime("2026-12-01T10:00:00+01:00"));
 
-        assertThat(entry.getUserId()).isEqualTo(Loopback.ALICE);
+        assertThat(entry.getUserId()).isEqualTo(GrpcTestNode.ALICE);
         assertThat(entry.getSeatId()).isEqualTo(SEAT);
         assertThat(entry.getBranch()).isEqualTo("Science Library");
         assertThat(entry.getDesiredTime()).isEqualTo("2026-12-01 09:00:00");
@@ -56,8 +56,8 @@ class NotifyServiceTest {
 
     @Test
     void waitlistEntriesAreListedNewestFirst() {
-        WaitlistEntry first = add(forSeat(Loopback.ALICE));
-        WaitlistEntry second = add(forBranch(Loopback.ALICE));
+        WaitlistEntry first = add(forSeat(GrpcTestNode.ALICE));
+        WaitlistEntry second = add(forBranch(GrpcTestNode.ALICE));
         GetUserWaitlistResponse shown = ofAlice(alice);
 
         assertThat(shown.getEntriesList()).containsExactly(second, first);
@@ -67,26 +67,27 @@ class NotifyServiceTest {
 
     @Test
     void invalidWaitlistRequestsAreRefused() {
-        RefusedCall.of(() -> add(AddToWaitlistRequest.newBuilder().setUserId(Loopback.ALICE)))
-                .is(Code.INVALID_ARGUMENT, "SEAT_OR_BRANCH_NEEDED", "Either seat_id or branch must be provided");
-        assertThat(RefusedCall.of(() -> add(forSeat(Loopback.ALICE).setDesiredTime("soon"))))
+        RefusedCall.of(() -> add(AddToWaitlistRequest.newBuilder().setUserId(GrpcTestNode.ALICE)))
+                .assertMatches(
+                        Code.INVALID_ARGUMENT, "SEAT_OR_BRANCH_NEEDED", "Either seat_id or branch must be provided");
+        assertThat(RefusedCall.of(() -> add(forSeat(GrpcTestNode.ALICE).setDesiredTime("soon"))))
                 .extracting(RefusedCall::code, RefusedCall::reason)
                 .containsExactly(Code.INVALID_ARGUMENT, "BAD_TIME");
-        assertThat(RefusedCall.of(() -> add(forSeat(Loopback.ALICE).setSeatId(999)))
+        assertThat(RefusedCall.of(() -> add(forSeat(GrpcTestNode.ALICE).setSeatId(999)))
                         .code())
                 .isEqualTo(Code.NOT_FOUND);
-        assertThat(RefusedCall.of(() -> add(forSeat(Loopback.ALICE).setSeatId(-1)))
+        assertThat(RefusedCall.of(() -> add(forSeat(GrpcTestNode.ALICE).setSeatId(-1)))
                         .code())
                 .isEqualTo(Code.NOT_FOUND);
-        assertThat(RefusedCall.of(() -> add(forSeat(Loopback.ALICE).setSeatId(0)))
+        assertThat(RefusedCall.of(() -> add(forSeat(GrpcTestNode.ALICE).setSeatId(0)))
                         .code())
                 .isEqualTo(Code.INVALID_ARGUMENT);
-        assertThat(RefusedCall.of(() -> add(forSeat(Loopback.BOB))).code()).isEqualTo(Code.PERMISSION_DENIED);
+        assertThat(RefusedCall.of(() -> add(forSeat(GrpcTestNode.BOB))).code()).isEqualTo(Code.PERMISSION_DENIED);
     }
 
     @Test
     void studentsCanRemoveOnlyTheirOwnWaitlistEntries() {
-        WaitlistEntry entry = add(forSeat(Loopback.ALICE));
+        WaitlistEntry entry = add(forSeat(GrpcTestNode.ALICE));
 
         assertThat(RefusedCall.of(() -> remove(bob, entry.getId())).code()).isEqualTo(Code.PERMISSION_DENIED);
         assertThat(RefusedCall.of(() -> ofAlice(bob)).code()).isEqualTo(Code.PERMISSION_DENIED);
@@ -96,26 +97,26 @@ class NotifyServiceTest {
                         .setId(entry.getId())
                         .build());
         RefusedCall.of(() -> remove(alice, entry.getId()))
-                .is(Code.NOT_FOUND, "WAITLIST_ENTRY_UNKNOWN", "Waitlist entry not found");
+                .assertMatches(Code.NOT_FOUND, "WAITLIST_ENTRY_UNKNOWN", "Waitlist entry not found");
         assertThat(ofAlice(alice)).isEqualTo(GetUserWaitlistResponse.getDefaultInstance());
     }
 
     @Test
     void usersWaitingForTheSeatAreNotifiedBeforeThoseWaitingForItsBranch() {
-        add(forBranch(Loopback.ALICE));
-        loopback.staff().waitlist().addToWaitlist(forSeat(Loopback.BOB).build());
+        add(forBranch(GrpcTestNode.ALICE));
+        loopback.staff().waitlist().addToWaitlist(forSeat(GrpcTestNode.BOB).build());
 
         assertThat(notifyUsers(loopback.staff(), "Come quickly\nplease"))
                 .isEqualTo(NotifyUsersResponse.newBuilder()
                         .setNotified(true)
-                        .setUserId(Loopback.BOB)
+                        .setUserId(GrpcTestNode.BOB)
                         .setStudentId("S2021002")
                         .setMessage("Come quickly\nplease")
                         .build());
         assertThat(notifyUsers(loopback.staff(), ""))
                 .isEqualTo(NotifyUsersResponse.newBuilder()
                         .setNotified(true)
-                        .setUserId(Loopback.ALICE)
+                        .setUserId(GrpcTestNode.ALICE)
                         .setStudentId("S2021001")
                         .setMessage("A seat has become available")
                         .build());
@@ -141,7 +142,7 @@ class NotifyServiceTest {
     private static GetUserWaitlistResponse ofAlice(Caller caller) {
         return caller.waitlist()
                 .getUserWaitlist(GetUserWaitlistRequest.newBuilder()
-                        .setUserId(Loopback.ALICE)
+                        .setUserId(GrpcTestNode.ALICE)
                         .build());
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
 import dlsms.wire.library.GetStatusRequest;
@@ -33,11 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the operator's probe operation in both proto packages, and the operator service. */
 class OperationTest {
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterAll
@@ -49,7 +49,7 @@ class OperationTest {
     void probeReturnsItsLogIndex() {
         Caller staff = loopback.staff();
         OperationResponse hello = submit(staff, "hello", "");
-        long index = staff.index();
+        long index = staff.logIndex();
 
         assertThat(hello.getSuccess()).isTrue();
         assertThat(hello.getResult()).isEqualTo("Executed hello at index " + index + " (term 1)");
@@ -88,7 +88,7 @@ class OperationTest {
 
     @Test
     void studentsCannotUseTheProbeOrOperatorMethods() {
-        var alice = loopback.student(Loopback.ALICE);
+        var alice = loopback.student(GrpcTestNode.ALICE);
         assertThat(RefusedCall.of(() -> submit(alice, "x", "")).code()).isEqualTo(Code.PERMISSION_DENIED);
         assertThat(RefusedCall.of(() -> alice.operator().getStatus(GetStatusRequest.getDefaultInstance()))
                         .code())
@@ -141,7 +141,7 @@ class OperationTest {
     @Test
     void staffCanAddAStaffAccount() {
         int id = loopback.staff().operator().addStaff(staffRequest("desk")).getUserId();
-        String token = loopback.nobody()
+        String token = loopback.anonymous()
                 .auth()
                 .login(LoginRequest.newBuilder()
                         .setStudentId("desk")
@@ -150,14 +150,15 @@ class OperationTest {
                 .getToken();
 
         assertThat(id).isPositive();
-        assertThat(submit(loopback.nobody().withToken(token), "by the desk", "").getSuccess())
+        assertThat(submit(loopback.anonymous().withToken(token), "by the desk", "")
+                        .getSuccess())
                 .isTrue();
     }
 
     @Test
     void probeReportsThatThereIsNoLeader(@TempDir Path folder) {
-        try (var alone = Loopback.withoutQuorum(folder)) {
-            Caller hasty = alone.nobody().with("grpc-timeout", "3S");
+        try (var alone = GrpcTestNode.withoutQuorum(folder)) {
+            Caller hasty = alone.anonymous().with("grpc-timeout", "3S");
             // Retry, because the node responds just before the deadline and a busy machine may be late.
             OperationResponse response = await().ignoreExceptionsMatching(
                             error -> Status.fromThrowable(error).getCode() == Status.Code.DEADLINE_EXCEEDED)
@@ -168,7 +169,7 @@ class OperationTest {
             assertThat(response.getLeaderId()).isEmpty();
             assertThat(response.getReason()).isEqualTo("NO_LEADER");
             assertThat(response.getWhy()).startsWith("Not done, no leader took it: ");
-            assertThat(hasty.index()).isZero();
+            assertThat(hasty.logIndex()).isZero();
         }
     }
 

@@ -6,8 +6,8 @@ import static dlsms.http.WebNode.json;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.Times;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Times;
 import dlsms.http.HttpPort;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
@@ -35,8 +35,8 @@ class OriginalErrorsTest {
         node = WebNode.withSampleData(folder);
         String slot = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(
-                        node.one.clock.now().plusSeconds(3_600),
-                        node.one.clock.now().plusSeconds(7_200));
+                        node.testNode.clock.now().plusSeconds(3_600),
+                        node.testNode.clock.now().plusSeconds(7_200));
         assertThat(node.send(post(node.by(ALICE, "/reservations"), slot)).body())
                 .startsWith("{\"id\":" + RESERVED);
     }
@@ -98,7 +98,7 @@ class OriginalErrorsTest {
 
     @Test
     void invalidQueryValueIsNamedInTheError() {
-        assertError(node.send(node.by(ALICE, "/seats?start_time=soon")), 400, Times.problem("start_time"));
+        assertError(node.send(node.by(ALICE, "/seats?start_time=soon")), 400, Times.errorMessage("start_time"));
         assertError(
                 node.send(node.by(ALICE, "/reservations/mine?status=LOST")),
                 400,
@@ -109,8 +109,8 @@ class OriginalErrorsTest {
     void reservingATakenSeatReturnsAConflict() {
         String slot = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(
-                        node.one.clock.now().plusSeconds(3_600),
-                        node.one.clock.now().plusSeconds(7_200));
+                        node.testNode.clock.now().plusSeconds(3_600),
+                        node.testNode.clock.now().plusSeconds(7_200));
         assertError(
                 node.send(post(node.by(BOB, "/reservations"), slot)),
                 409,

@@ -7,7 +7,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -18,13 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the original system's REST routes, fields and texts are preserved. */
-class OriginalRoutesTest extends OnOneNode {
+class OriginalRoutesTest extends SingleNodeTestBase {
 
     private Instant now;
 
     @BeforeEach
     void prepare() throws Exception {
-        now = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
+        now = node.testNode.clock.now().truncatedTo(ChronoUnit.SECONDS);
     }
 
     private String slot(int seat, int fromMinutes, int untilMinutes) {
@@ -77,7 +77,7 @@ class OriginalRoutesTest extends OnOneNode {
     @Test
     void invalidOrExpiredTokenIsRefused() {
         HttpRequest.Builder request = node.by(ALICE, "/branches");
-        node.one.clock.forward(Duration.ofHours(25));
+        node.testNode.clock.advance(Duration.ofHours(25));
         HttpResponse<String> old = node.send(request);
         assertThat(old.statusCode()).isEqualTo(401);
         assertThat(old.body()).isEqualTo("{\"error\":\"Token expired\"}");

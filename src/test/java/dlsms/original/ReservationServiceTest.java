@@ -3,9 +3,9 @@ package dlsms.original;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
-import dlsms.service.grpc.Moments;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
+import dlsms.service.grpc.RelativeTimes;
 import dlsms.wire.library.CancelReservationRequest;
 import dlsms.wire.library.CheckInRequest;
 import dlsms.wire.library.CreateReservationRequest;
@@ -31,17 +31,17 @@ class ReservationServiceTest {
     @TempDir
     private Path folder;
 
-    private Loopback loopback;
+    private GrpcTestNode loopback;
     private Caller alice;
     private Caller bob;
-    private Moments moments;
+    private RelativeTimes moments;
 
     @BeforeEach
     void start() {
-        loopback = Loopback.withSampleData(folder);
-        alice = loopback.student(Loopback.ALICE);
-        bob = loopback.student(Loopback.BOB);
-        moments = Moments.now(loopback.one.clock);
+        loopback = GrpcTestNode.withSampleData(folder);
+        alice = loopback.student(GrpcTestNode.ALICE);
+        bob = loopback.student(GrpcTestNode.BOB);
+        moments = RelativeTimes.now(loopback.testNode.clock);
     }
 
     @AfterEach
@@ -76,21 +76,22 @@ class ReservationServiceTest {
         reserve(bob, 30, 60);
 
         RefusedCall refusal = RefusedCall.of(() -> reserve(bob, 119, 121));
-        refusal.is(Code.ALREADY_EXISTS, "SEAT_TAKEN", "Time slot conflict: seat already reserved for this time period");
+        refusal.assertMatches(
+                Code.ALREADY_EXISTS, "SEAT_TAKEN", "Time slot conflict: seat already reserved for this time period");
         assertThat(refusal.details())
                 .isEqualTo(Map.of("start_time", moments.inMinutes(60), "end_time", moments.inMinutes(120)));
     }
 
     @Test
     void ruleViolationsAreRefusedWithTheLimit() {
-        assertThat(refused(Loopback.ALICE, 999, 60, 120)).startsWith("NOT_FOUND Seat not found");
-        assertThat(refused(Loopback.ALICE, SEAT, 120, 120)).startsWith("FAILED_PRECONDITION ");
-        assertThat(refused(Loopback.ALICE, SEAT, 120, 60)).startsWith("FAILED_PRECONDITION ");
-        assertThat(refused(Loopback.ALICE, SEAT, 60, 60 + 24 * 60 + 1))
+        assertThat(refused(GrpcTestNode.ALICE, 999, 60, 120)).startsWith("NOT_FOUND Seat not found");
+        assertThat(refused(GrpcTestNode.ALICE, SEAT, 120, 120)).startsWith("FAILED_PRECONDITION ");
+        assertThat(refused(GrpcTestNode.ALICE, SEAT, 120, 60)).startsWith("FAILED_PRECONDITION ");
+        assertThat(refused(GrpcTestNode.ALICE, SEAT, 60, 60 + 24 * 60 + 1))
                 .startsWith("FAILED_PRECONDITION ")
                 .contains("24");
-        assertThat(refused(Loopback.ALICE, SEAT, -120, -60)).startsWith("FAILED_PRECONDITION ");
-        assertThat(refused(Loopback.ALICE, SEAT, 367 * 24 * 60, 367 * 24 * 60 + 60))
+        assertThat(refused(GrpcTestNode.ALICE, SEAT, -120, -60)).startsWith("FAILED_PRECONDITION ");
+        assertThat(refused(GrpcTestNode.ALICE, SEAT, 367 * 24 * 60, 367 * 24 * 60 + 60))
                 .startsWith("FAILED_PRECONDITION ")
                 .contains("366");
         assertThat(RefusedCall.of(() -> loopback.staff().reservations().createReservation(request(999, SEAT, 60, 120)))
@@ -102,18 +103,28 @@ class ReservationServiceTest {
     void checkInRequiresAConfirmedReservationThatHasStarted() {
         Reservation made = reserve(alice, 10, 60);
         RefusedCall.of(() -> checkIn(alice, made.getId()))
-                .is(Code.FAILED_PRECONDITION, "TOO_EARLY_TO_CHECK_IN", "Cannot check in before reservation start time");
-        loopback.one.clock.forward(Duration.ofMinutes(12));
+                .assertMatches(
+                        Code.FAILED_PRECONDITION,
+                        "TOO_EARLY_TO_CHECK_IN",
+                        "Cannot check in before reservation start time");
+        loopback.testNode.clock.advance(Duration.ofMinutes(12));
         Reservation checkedIn = checkIn(alice, made.getId());
 
         assertThat(checkedIn.getStatus()).isEqualTo("CHECKED_IN");
         assertThat(checkedIn.getCheckedInAt()).isNotEmpty();
         RefusedCall.of(() -> checkIn(alice, made.getId()))
-                .is(Code.FAILED_PRECONDITION, "CANNOT_CHECK_IN", "Cannot check in: reservation status is CHECKED_IN");
-        RefusedCall.of(() -> checkIn(alice, 999)).is(Code.NOT_FOUND, "RESERVATION_UNKNOWN", "Reservation not found");
+                .assertMatches(
+                        Code.FAILED_PRECONDITION,
+                        "CANNOT_CHECK_IN",
+                        "Cannot check in: reservation status is CHECKED_IN");
+        RefusedCall.of(() -> checkIn(alice, 999))
+                .assertMatches(Code.NOT_FOUND, "RESERVATION_UNKNOWN", "Reservation not found");
         assertThat(cancel(alice, made.getId()).getStatus()).isEqualTo("CANCELLED");
         RefusedCall.of(() -> checkIn(alice, made.getId()))
-                .is(Code.FAILED_PRECONDITION, "CANNOT_CHECK_IN", "Cannot check in: reservation status is CANCELLED");
+                .assertMatches(
+                        Code.FAILED_PRECONDITION,
+                        "CANNOT_CHECK_IN",
+                        "Cannot check in: reservation status is CANCELLED");
     }
 
     @Test
@@ -122,8 +133,10 @@ class ReservationServiceTest {
 
         assertThat(cancel(alice, made.getId()).getStatus()).isEqualTo("CANCELLED");
         RefusedCall.of(() -> cancel(alice, made.getId()))
-                .is(Code.FAILED_PRECONDITION, "CANNOT_CANCEL", "Cannot cancel: reservation status is CANCELLED");
-        RefusedCall.of(() -> cancel(alice, 0)).is(Code.NOT_FOUND, "RESERVATION_UNKNOWN", "Reservation not found");
+                .assertMatches(
+                        Code.FAILED_PRECONDITION, "CANNOT_CANCEL", "Cannot cancel: reservation status is CANCELLED");
+        RefusedCall.of(() -> cancel(alice, 0))
+                .assertMatches(Code.NOT_FOUND, "RESERVATION_UNKNOWN", "Reservation not found");
         assertThat(reserve(bob, 60, 120).getStatus()).isEqualTo("CONFIRMED");
     }
 
@@ -134,7 +147,7 @@ class ReservationServiceTest {
         int given = reserve(alice, 300, 360).getId();
         cancel(alice, given);
         int over = reserve(alice, 0, 3).getId();
-        loopback.one.clock.forward(Duration.ofMinutes(4));
+        loopback.testNode.clock.advance(Duration.ofMinutes(4));
 
         assertThat(ofAlice("", false).getReservationsList())
                 .extracting(ReservationDetail::getId)
@@ -158,22 +171,22 @@ class ReservationServiceTest {
                 .build();
 
         for (Runnable call : new Runnable[] {
-            () -> bob.reservations().createReservation(request(Loopback.ALICE, SEAT, 200, 260)),
+            () -> bob.reservations().createReservation(request(GrpcTestNode.ALICE, SEAT, 200, 260)),
             () -> bob.reservations().getReservation(get),
             () -> checkIn(bob, made.getId()),
             () -> cancel(bob, made.getId()),
             () -> bob.reservations()
                     .getUserReservations(GetUserReservationsRequest.newBuilder()
-                            .setUserId(Loopback.ALICE)
+                            .setUserId(GrpcTestNode.ALICE)
                             .build())
         }) {
             assertThat(RefusedCall.of(call).code()).isEqualTo(Code.PERMISSION_DENIED);
         }
         Reservation byStaff = loopback.staff()
                 .reservations()
-                .createReservation(request(Loopback.ALICE, SEAT, 200, 260))
+                .createReservation(request(GrpcTestNode.ALICE, SEAT, 200, 260))
                 .getReservation();
-        assertThat(byStaff.getUserId()).isEqualTo(Loopback.ALICE);
+        assertThat(byStaff.getUserId()).isEqualTo(GrpcTestNode.ALICE);
         assertThat(cancel(loopback.staff(), made.getId()).getStatus()).isEqualTo("CANCELLED");
     }
 
@@ -189,12 +202,13 @@ class ReservationServiceTest {
         reserve(bob, 180, 240);
         assertThat(extend(made, moments.inMinutes(180)).getEndTime()).isEqualTo(moments.inMinutes(180));
         RefusedCall.of(() -> extend(made, moments.inMinutes(200)))
-                .is(
+                .assertMatches(
                         Code.ALREADY_EXISTS,
                         "SEAT_TAKEN",
                         "Time slot conflict: seat already reserved for this time period");
         RefusedCall.of(() -> extend(made, "soon"))
-                .is(Code.INVALID_ARGUMENT, "BAD_TIME", dlsms.core.seat.value.Times.problem("end_time"));
+                .assertMatches(
+                        Code.INVALID_ARGUMENT, "BAD_TIME", dlsms.core.model.value.Times.errorMessage("end_time"));
     }
 
     private Reservation extend(Reservation made, String end) {
@@ -207,7 +221,7 @@ class ReservationServiceTest {
     }
 
     private Reservation reserve(Caller caller, int from, int to) {
-        int user = caller == alice ? Loopback.ALICE : Loopback.BOB;
+        int user = caller == alice ? GrpcTestNode.ALICE : GrpcTestNode.BOB;
         return caller.reservations()
                 .createReservation(request(user, SEAT, from, to))
                 .getReservation();
@@ -239,7 +253,7 @@ class ReservationServiceTest {
     private GetUserReservationsResponse ofAlice(String status, boolean upcomingOnly) {
         GetUserReservationsResponse response = alice.reservations()
                 .getUserReservations(GetUserReservationsRequest.newBuilder()
-                        .setUserId(Loopback.ALICE)
+                        .setUserId(GrpcTestNode.ALICE)
                         .setStatus(status)
                         .setUpcomingOnly(upcomingOnly)
                         .build());

@@ -3,9 +3,9 @@ package dlsms.original;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
-import dlsms.service.grpc.Moments;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
+import dlsms.service.grpc.RelativeTimes;
 import dlsms.wire.library.AddSeatRequest;
 import dlsms.wire.library.Branch;
 import dlsms.wire.library.CheckAvailabilityRequest;
@@ -25,15 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SeatServiceTest {
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
     private static Caller alice;
-    private static Moments moments;
+    private static RelativeTimes moments;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
-        alice = loopback.student(Loopback.ALICE);
-        moments = Moments.now(loopback.one.clock);
+        loopback = GrpcTestNode.withSampleData(folder);
+        alice = loopback.student(GrpcTestNode.ALICE);
+        moments = RelativeTimes.now(loopback.testNode.clock);
     }
 
     @AfterAll
@@ -88,7 +88,7 @@ class SeatServiceTest {
                         .setIsAvailable(true)
                         .build());
         for (int id : new int[] {0, -1, 999, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
-            RefusedCall.of(() -> seat(id)).is(Code.NOT_FOUND, "SEAT_UNKNOWN", "Seat not found");
+            RefusedCall.of(() -> seat(id)).assertMatches(Code.NOT_FOUND, "SEAT_UNKNOWN", "Seat not found");
         }
     }
 
@@ -125,7 +125,7 @@ class SeatServiceTest {
         assertThat(availability(21, moments.inHours(9), moments.inMinutes(601)).getAvailable())
                 .isFalse();
         assertThat(availability(21, "", "").getAvailable()).isTrue();
-        RefusedCall.of(() -> availability(999, "", "")).is(Code.NOT_FOUND, "SEAT_UNKNOWN", "Seat not found");
+        RefusedCall.of(() -> availability(999, "", "")).assertMatches(Code.NOT_FOUND, "SEAT_UNKNOWN", "Seat not found");
     }
 
     @Test
@@ -188,7 +188,7 @@ class SeatServiceTest {
     private static void reserve(int seat, int fromHour, int toHour) {
         alice.reservations()
                 .createReservation(CreateReservationRequest.newBuilder()
-                        .setUserId(Loopback.ALICE)
+                        .setUserId(GrpcTestNode.ALICE)
                         .setSeatId(seat)
                         .setStartTime(moments.inHours(fromHour))
                         .setEndTime(moments.inHours(toHour))

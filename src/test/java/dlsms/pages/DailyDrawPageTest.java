@@ -27,7 +27,7 @@ class DailyDrawPageTest {
 
     @BeforeEach
     void start() throws Exception {
-        long fromNoon = alice.node.one.clock.now().getEpochSecond() / 3_600 % 24 - 12;
+        long fromNoon = alice.node.testNode.clock.now().getEpochSecond() / 3_600 % 24 - 12;
         alice.staff("/v1/openingHours:set", "{\"time_zone\":\"Etc/GMT%+d\"}".formatted(fromNoon));
     }
 
@@ -76,7 +76,7 @@ class DailyDrawPageTest {
 
         var drawTime = Instant.parse(
                 entries().get(0).getAsJsonObject().get("draw_time").getAsString());
-        alice.node.one.clock.forward(Duration.between(alice.node.one.clock.now(), drawTime));
+        alice.node.testNode.clock.advance(Duration.between(alice.node.testNode.clock.now(), drawTime));
         await().until(() -> entries().isEmpty());
         browser.find(".badge");
         browser.press(".to-mine");

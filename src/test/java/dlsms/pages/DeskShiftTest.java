@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.net.URI;
@@ -34,14 +34,14 @@ class DeskShiftTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        node = new WebNode(OneNode.ofTheFirstLevel(folder.resolve("node")));
+        node = new WebNode(TestNode.atFirstLevel(folder.resolve("node")));
         // Accounts can get the same card only below level 3.
-        node.one.raiseTo(Level.TWO);
+        node.testNode.raiseTo(Level.TWO);
         JsonCalls.account(node, "Ida", "{'card':'4711'}");
         JsonCalls.account(node, "Jon", "{'card':'c815'}");
         JsonCalls.account(node, "Kim", "{'card':'4711'}");
         JsonCalls.account(node, "Lea", "{'card':'C815'}");
-        node.one.raiseTo(Level.NEWEST);
+        node.testNode.raiseTo(Level.NEWEST);
         staff = JsonCalls.staff(node);
         browser = new Browser(1280, 820);
     }
@@ -59,7 +59,7 @@ class DeskShiftTest {
                         node, role + accounts, "{'staff_of':{'role':'" + role + "','branches':['Main Library']}}")
                 .id();
         browser.open(URI.create("about:blank"));
-        node.giveSession(browser, user, Role.STUDENT);
+        node.setSessionCookie(browser, user, Role.STUDENT);
         browser.open(node.uri("/"));
         browser.run("localStorage.setItem('dlsms.signed-in', 'yes')");
         Librarian.unfoldToday(browser);
@@ -71,7 +71,7 @@ class DeskShiftTest {
 
     @Test
     void deskAssistantChecksInReservesAndHandsOutAKey() {
-        Instant now = node.one.clock.now().truncatedTo(ChronoUnit.MINUTES);
+        Instant now = node.testNode.clock.now().truncatedTo(ChronoUnit.MINUTES);
         LocalDate today = LocalDate.ofInstant(now, ZoneId.of("Europe/Berlin"));
         staff.ok("PATCH /v1/users/1", "{'card':'04A21B'}");
         staff.ok(
@@ -160,7 +160,7 @@ class DeskShiftTest {
 
     @Test
     void takenSeatsAreMarkedForAMoveAndNotProposedToThoseWhoWait() {
-        Instant start = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(3, ChronoUnit.HOURS);
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(3, ChronoUnit.HOURS);
         Instant end = start.plusSeconds(3_600);
         for (int id : List.of(6, 7)) {
             staff.ok(

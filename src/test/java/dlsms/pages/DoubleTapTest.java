@@ -89,7 +89,7 @@ class DoubleTapTest {
             int id = each.getAsJsonObject().get("id").getAsInt();
             node.send(post(node.byStaff("/v1/reservations/" + id + ":cancel"), "{}"));
         }
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         for (int hours : new int[] {0, 3, 6}) {
             Instant start = now.plus(hours, ChronoUnit.HOURS);
             String body = "{\"user\":\"%d\",\"seat_id\":38,\"start_time\":\"%s\",\"end_time\":\"%s\"}"

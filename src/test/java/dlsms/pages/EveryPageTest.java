@@ -10,8 +10,8 @@ import dlsms.browser.MadeUpLanguage;
 import dlsms.browser.PageCrawler;
 import dlsms.browser.PageCrawler.View;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.value.Role;
-import dlsms.feature.loans.TermLibrary;
+import dlsms.core.model.value.Role;
+import dlsms.feature.loans.AllocationFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
@@ -63,10 +63,10 @@ class EveryPageTest {
         var crawler = new PageCrawler(browser, PHONE, PHONE_LARGE_TEXT, DESK);
         crawler.crawl("sign-in", node.uri("/"), ".sign-in");
         crawler.crawl("draw", node.uri("/draw/1"), "main h2");
-        String link = node.link(library.host.id(), ActionLink.Action.GIVE_BACK, 1, library.hours(0));
+        String link = node.actionLink(library.host.id(), ActionLink.Action.GIVE_BACK, 1, library.hours(0));
         crawler.crawl("link", node.uri(link), () -> browser.await(".state", "11:00")); // the library's time
         for (JsonCalls student : List.of(library.newcomer, library.host, library.guest)) {
-            node.giveSession(browser, student.id(), Role.STUDENT);
+            node.setSessionCookie(browser, student.id(), Role.STUDENT);
             crawler.crawl("seats", node.uri("/"), () -> fixture.showArea(HALL));
             crawler.crawl("rooms", node.uri("/"), () -> fixture.showArea(ROOMS));
             for (String tab : List.of("mine", "scan", "here", "loans", "me")) {
@@ -78,7 +78,7 @@ class EveryPageTest {
         crawler.crawl("terms", node.uri("/#me"), "main h1");
         int host = library.host.id();
         drawTwoDaysLater();
-        node.giveSession(browser, host, Role.STUDENT);
+        node.setSessionCookie(browser, host, Role.STUDENT);
         crawler.crawl("drawn", node.uri("/draw/1"), "main h2");
         crawler.crawl("offer", node.uri("/#loans"), "main h1");
         crawler.crawl("history", node.uri("/#mine"), "main h1");
@@ -91,7 +91,7 @@ class EveryPageTest {
         var crawler = new PageCrawler(browser, DESK, DESK_LARGE_TEXT, PHONE);
         crawler.crawl("staff-sign-in", node.uri("/staff"), ".sign-in");
         int librarian = library.librarian.id();
-        node.giveSession(browser, librarian, Role.STAFF);
+        node.setSessionCookie(browser, librarian, Role.STAFF);
         browser.ask("localStorage['dlsms.signed-in'] = 'yes'");
         fixture.open("/staff");
         browser.find("nav");
@@ -107,7 +107,7 @@ class EveryPageTest {
         crawler.crawl("staff-codes", node.uri("/hall/codes.html?branch=" + BRANCH), "li");
         crawler.crawl("staff-plan", node.uri("/staff#seats/" + HALL), ".canvas");
         drawTwoDaysLater();
-        node.giveSession(browser, librarian, Role.STAFF);
+        node.setSessionCookie(browser, librarian, Role.STAFF);
         crawler.crawl("staff-charts", node.uri("/staff#reports"), "#content svg");
         for (String tab : List.of("no-shows", "annual", "figures")) {
             crawler.crawl("staff-reports-" + tab, node.uri("/staff#reports/" + tab), ".report section");
@@ -160,7 +160,7 @@ class EveryPageTest {
     }
 
     private void drawTwoDaysLater() {
-        new TermLibrary(node).draw("/v1/allocations/1", TermLibrary.NUMBER);
+        new AllocationFixture(node).draw("/v1/allocations/1", AllocationFixture.NUMBER);
         fixture.advanceBrowserClock(Duration.ofDays(2));
     }
 

@@ -62,7 +62,7 @@ class FirstPageTest {
     }
 
     private void seeAnotherUsersReservationWithoutAReload() {
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String body =
                 "{\"seat_id\":39,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(now, now.plusSeconds(3_600));
         assertThat(node.send(post(node.by(BOB, "/v1/reservations"), body)).statusCode())
@@ -138,7 +138,7 @@ class FirstPageTest {
         String closed =
                 "{\"time_zone\":\"UTC\"," + "\"week\":[{\"days\":[\"%s\"],\"opens\":\"08:00\",\"closes\":\"09:00\"}]}";
         var inThreeDays =
-                node.one.clock.now().atZone(ZoneOffset.UTC).plusDays(3).getDayOfWeek();
+                node.testNode.clock.now().atZone(ZoneOffset.UTC).plusDays(3).getDayOfWeek();
         assertThat(node.send(post(node.byStaff("/v1/openingHours:set"), closed.formatted(inThreeDays)))
                         .statusCode())
                 .isEqualTo(200);
@@ -152,7 +152,7 @@ class FirstPageTest {
     @Test
     void waitingStudentIsOfferedAReleasedSeat() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10}"));
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"" + now + "\",\"end_time\":\""
                 + now.plusSeconds(3_600) + "\"}";
         for (int seat = 1; seat <= 50; seat++) {

@@ -1,6 +1,6 @@
 package dlsms.pages;
 
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import java.time.Duration;

@@ -53,14 +53,14 @@ class HallComesBackTest {
             browser.await(".stale h1", "Free seats at");
             assertThat(browser.barriers()).isEmpty();
             browser.picture(Path.of("target/pictures/hall-no-connection.png"));
-            node.one.clock.forward(Duration.ofHours(25)); // the screen's token is valid for a day
+            node.testNode.clock.advance(Duration.ofHours(25)); // the screen's token is valid for a day
             close(node, 1);
             cable.plug();
             browser.await(".area strong", "14");
             browser.awaitNo(".stale");
 
             // tokens issued in the second of the erasure would stay valid
-            node.one.clock.forward(Duration.ofSeconds(2));
+            node.testNode.clock.advance(Duration.ofSeconds(2));
             erase(node, "screen-");
             cable.pull();
             cable.plug();

@@ -45,7 +45,7 @@ class HallScreenTest {
     }
 
     private void reserve(int seat) {
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String body = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(seat, now, now.plus(2, ChronoUnit.HOURS));
         assertThat(node.send(post(node.by(BOB, "/v1/reservations"), body)).statusCode())
@@ -126,9 +126,9 @@ class HallScreenTest {
     @Test
     @Tier.Release
     void screenUsesTheNextDaysOpeningHoursAfterMidnight() {
-        String today = node.one.clock.now().toString().substring(0, 10);
+        String today = node.testNode.clock.now().toString().substring(0, 10);
         String tomorrow =
-                node.one.clock.now().plus(1, ChronoUnit.DAYS).toString().substring(0, 10);
+                node.testNode.clock.now().plus(1, ChronoUnit.DAYS).toString().substring(0, 10);
         String closed = "{\"time_zone\":\"UTC\",\"special_days\":[{\"date\":\"%s\"}]}".formatted(tomorrow);
         assertThat(node.send(post(node.byStaff("/v1/openingHours:set"), closed)).statusCode())
                 .isEqualTo(200);

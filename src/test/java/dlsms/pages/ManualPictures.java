@@ -3,7 +3,7 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.sample.LivingLibrary;
+import dlsms.sample.SampleLibraryRunner;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,12 +72,12 @@ class ManualPictures {
     }
 
     /** Sets the node's and the browser's clocks to a busy Tuesday morning, regardless of the actual time. */
-    private static LivingLibrary onATuesday(StudentAtPage alice) {
-        ZonedDateTime now = alice.node.one.clock.now().atZone(ZoneId.of("Europe/Berlin"));
+    private static SampleLibraryRunner onATuesday(StudentAtPage alice) {
+        ZonedDateTime now = alice.node.testNode.clock.now().atZone(ZoneId.of("Europe/Berlin"));
         Duration ahead = Duration.between(
                 now, now.with(TemporalAdjusters.next(DayOfWeek.TUESDAY)).with(LocalTime.of(10, 2)));
         alice.advanceBrowserClock(ahead.plusSeconds(10));
-        return new LivingLibrary(alice.node, 1, ahead);
+        return new SampleLibraryRunner(alice.node, 1, ahead);
     }
 
     private static void saveScreenshot(Browser browser, String name) throws IOException {

@@ -49,7 +49,7 @@ class OneTapTest {
     @BeforeEach
     void start() throws Exception {
         // Around noon, the date can't change and make the page reload its opening hours.
-        long fromNoon = alice.node.one.clock.now().getEpochSecond() / 3_600 % 24 - 12;
+        long fromNoon = alice.node.testNode.clock.now().getEpochSecond() / 3_600 % 24 - 12;
         alice.staff("/v1/openingHours:set", "{\"time_zone\":\"Etc/GMT%+d\"}".formatted(fromNoon));
         alice.signIn("/");
         browser.find(".any .main");
@@ -210,7 +210,7 @@ class OneTapTest {
     @Test
     @Tier.Release
     void outdatedOverviewIsReplacedByALinearizableOne() {
-        alice.node.one.gateway.readiness().watch(Readiness.Lack.LOG, () -> true);
+        alice.node.testNode.gateway.readiness().addCondition(Readiness.NotReadyReason.LOG, () -> true);
         browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", RECORD.formatted("")));
         alice.open("/");
         assertThat(calls("X-Dlsms-Consistency")).startsWith("stale", "");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.feature.loans.TermLibrary;
+import dlsms.feature.loans.AllocationFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.time.Duration;
@@ -165,7 +165,7 @@ class PhoneLayoutTest {
     }
 
     private void inviteAndAnnounce() {
-        var library = new TermLibrary(alice.node);
+        var library = new AllocationFixture(alice.node);
         library.announce(library.lockers("1-20"));
         String meeting = "{'user':'%d','seat_id':%d,'start_time':'%s','end_time':'%s','guests':['S2021001']}";
         library.staff("/v1/reservations", meeting.formatted(BOB, rooms.get(3), hours(26), hours(28)));

@@ -302,7 +302,7 @@ class PicturePagesTest {
     private static void occupy(int seat, String studentId) {
         var user = Map.of("student_id", studentId, "name", studentId, "password", "password123");
         alice.staff("/v1/users", new Gson().toJson(user));
-        var now = node.one.clock.now();
+        var now = node.testNode.clock.now();
         var reservation = Map.of(
                 "user",
                 "student:" + studentId,

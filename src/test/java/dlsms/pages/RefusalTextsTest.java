@@ -7,9 +7,9 @@ import com.google.gson.JsonObject;
 import dlsms.arch.DocumentedError;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.Refusal;
+import dlsms.core.model.Refusal;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.AccountFault;
+import dlsms.integration.auth.AccountProblem;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,7 +147,7 @@ class RefusalTextsTest {
                 problem("LIMIT_REACHED", Map.of("limit", "wishesMax", "max", "20")),
                 problem("LIMIT_REACHED", Map.of("limit", "allocationPlacesMax", "max", "2000")),
                 problem("BUSY", Map.of("limit", "directoryFailuresMax")));
-        Stream<JsonObject> ofUniversity = Arrays.stream(AccountFault.values())
+        Stream<JsonObject> ofUniversity = Arrays.stream(AccountProblem.values())
                 .map(fault -> problem("CREDENTIALS_WRONG", Map.of("account", fault.name())));
         return Stream.of(ofMethods, others, ofCases, ofUniversity)
                 .flatMap(each -> each)

@@ -56,7 +56,7 @@ class StaffFirstDayTest {
     @BeforeAll
     static void start() throws Exception {
         lane = new LaneLibrary(node);
-        int behind = node.one.clock.now().atOffset(ZoneOffset.UTC).getHour() - 13;
+        int behind = node.testNode.clock.now().atOffset(ZoneOffset.UTC).getHour() - 13;
         zone = ZoneId.of("Etc/GMT%+d".formatted(behind));
         Librarian.signIn(node, browser);
     }
@@ -71,7 +71,7 @@ class StaffFirstDayTest {
         browser.find("dialog [name=branch]");
 
         addSeats();
-        lane.staff(
+        lane.postAsStaff(
                 "/v1/openingHours:set",
                 ("{'time_zone':'%s','week':[{'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY','SATURDAY',"
                                 + "'SUNDAY'],'opens':'08:00','closes':'22:00'}],"
@@ -146,7 +146,7 @@ class StaffFirstDayTest {
     @Order(4)
     @Tier.Release
     void collapsedAreaStaysCollapsedAndClosedDaysAreMarked() {
-        lane.staff(
+        lane.postAsStaff(
                 "/v1/openingHours:set",
                 ("{'branch':'Lane','area':'Zeitschriften','time_zone':'%s',"
                                 + "'special_days':[{'date':'%s','open_times':[{'opens':'10:00','closes':'12:00'}]}]}")
@@ -347,7 +347,7 @@ class StaffFirstDayTest {
 
     private static void importTable(String of, String table) {
         String file = Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8));
-        var report = lane.staff("/v1/" + of + ":import", "{'file':'%s'}".formatted(file));
+        var report = lane.postAsStaff("/v1/" + of + ":import", "{'file':'%s'}".formatted(file));
         assertThat(report.getAsJsonArray("problems")).isEmpty();
     }
 
@@ -363,8 +363,8 @@ class StaffFirstDayTest {
         var seats = WebNode.json(node.send(node.byStaff("/v1/branches/Lane/seats?area=Galerie")))
                 .getAsJsonArray("seats");
         for (int person = 0; person < 5; person++) {
-            Instant start = node.one.clock.now().plus(Duration.ofHours(Math.max(0, person - 2)));
-            lane.staff(
+            Instant start = node.testNode.clock.now().plus(Duration.ofHours(Math.max(0, person - 2)));
+            lane.postAsStaff(
                     "/v1/reservations",
                     "{'user':'student:M%d','seat_id':%s,'start_time':'%s','end_time':'%s'}"
                             .formatted(

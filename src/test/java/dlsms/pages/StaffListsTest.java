@@ -30,7 +30,7 @@ class StaffListsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String body = "{\"user\":\"1\",\"end_time\":\"" + now.plusSeconds(7_200) + "\"}";
         assertThat(Librarian.ask(node, post(node.byStaff("/v1/seats/1:sitDown"), body))
                         .statusCode())
@@ -105,7 +105,7 @@ class StaffListsTest {
     /** A seat that is already free is offered immediately. */
     @Test
     void immediateOfferIsReportedAsAOneMinuteWait() {
-        Instant start = node.one.clock.now().plusSeconds(3_600);
+        Instant start = node.testNode.clock.now().plusSeconds(3_600);
         String wish = "{\"user\":\"3\",\"seat_id\":5,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
         var told = Librarian.ask(
                 node, post(node.byStaff("/v1/waitlist"), wish.formatted(start, start.plusSeconds(3_600))));

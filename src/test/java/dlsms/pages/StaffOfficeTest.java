@@ -41,7 +41,7 @@ class StaffOfficeTest {
     }
 
     private static void reserve(int user, int seat) {
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(user, seat, now, now.plusSeconds(7_200));
         assertThat(Librarian.ask(node, post(node.byStaff("/v1/reservations"), body))
@@ -88,7 +88,7 @@ class StaffOfficeTest {
 
     @Test
     void plannedClosuresAreListedReplacedOnlyOnRequestAndKeptByReopening() {
-        var day = node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(20);
+        var day = node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(20);
         String planned = "{'closing':{'start_time':'%1$sT08:00:00Z','end_time':'%1$sT12:00:00Z','reason':'Painting'}}";
         JsonCalls staff = JsonCalls.staff(node);
         staff.ok("PATCH /v1/seats/17", planned.formatted(day));
@@ -167,7 +167,7 @@ class StaffOfficeTest {
     @Test
     void importedHolidayClosesADayThatStaffCanReopen() throws IOException {
         // Use the day after tomorrow: late in the evening, other tests' reservations last until tomorrow.
-        var day = node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(2);
+        var day = node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(2);
         Path calendar = folder.resolve("holidays.ics");
         Files.writeString(
                 calendar,

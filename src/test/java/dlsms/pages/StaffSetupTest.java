@@ -105,7 +105,7 @@ class StaffSetupTest {
     @Order(4)
     void approvalsAppearOnTodayAlsoUnderTheirOldAddress() {
         staff.ok("POST /v1/bookingRules:set", "{'branch':'Lane','area':'Group rooms','approval_hours':24}");
-        Instant start = LocalDate.ofInstant(node.one.clock.now(), TOKYO)
+        Instant start = LocalDate.ofInstant(node.testNode.clock.now(), TOKYO)
                 .with(TemporalAdjusters.next(DayOfWeek.MONDAY))
                 .atTime(10, 0)
                 .atZone(TOKYO)

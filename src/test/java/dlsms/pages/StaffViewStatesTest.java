@@ -188,7 +188,7 @@ class StaffViewStatesTest {
     @Test
     void seatWithMoreReservationsThanItListsIsNotOfferedAsFree() {
         JsonCalls staff = JsonCalls.staff(node);
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         for (int hour = 1; hour <= 9; hour++) {
             Instant start = now.plus(Duration.ofHours(hour));
             staff.ok(

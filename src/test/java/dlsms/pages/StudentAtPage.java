@@ -79,8 +79,8 @@ public final class StudentAtPage implements AutoCloseable {
 
     /** Advances the clocks of the node and of the pages that are opened from now on. */
     void travelTo(Instant time) {
-        Duration ahead = Duration.between(node.one.clock.now(), time);
-        node.one.clock.forward(ahead);
+        Duration ahead = Duration.between(node.testNode.clock.now(), time);
+        node.testNode.clock.advance(ahead);
         advanceBrowserClock(ahead);
     }
 
@@ -131,7 +131,7 @@ public final class StudentAtPage implements AutoCloseable {
 
     /** Reserves the seat for another user, starting now. */
     public void othersTake(int seat, Duration howLong) {
-        othersTake(seat, node.one.clock.now(), howLong);
+        othersTake(seat, node.testNode.clock.now(), howLong);
     }
 
     public void othersTake(int seat, Instant start, Duration howLong) {

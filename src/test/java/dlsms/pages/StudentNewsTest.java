@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
-import dlsms.feature.loans.TermLibrary;
+import dlsms.feature.loans.AllocationFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.time.Duration;
@@ -28,14 +28,14 @@ class StudentNewsTest {
 
     private StudentAtPage alice;
     private Browser browser;
-    private TermLibrary library;
+    private AllocationFixture library;
     private Instant midnight;
 
     @BeforeEach
     void start() throws Exception {
         midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
         alice.travelTo(at(1));
-        library = new TermLibrary(alice.node);
+        library = new AllocationFixture(alice.node);
         alice.changeSeat(ROOM, "{\"label\":\"G4\",\"people\":6,\"group_room\":true}");
     }
 

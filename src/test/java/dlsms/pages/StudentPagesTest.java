@@ -9,7 +9,7 @@ import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.BookingRule;
+import dlsms.core.model.BookingRule;
 import dlsms.integration.auth.ActionLink;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
@@ -59,7 +59,7 @@ class StudentPagesTest {
     @Test
     @Tier.Release
     void partlyFreeSeatIsReservedUntilTheNextReservation() {
-        Instant soon = alice.node.one.clock.now().plusSeconds(5_400).truncatedTo(ChronoUnit.MINUTES);
+        Instant soon = alice.node.testNode.clock.now().plusSeconds(5_400).truncatedTo(ChronoUnit.MINUTES);
         alice.othersTake(FIRST_SEAT, soon, Duration.ofHours(1));
         alice.signIn("/");
         browser.press(".seat.short");
@@ -80,7 +80,7 @@ class StudentPagesTest {
     void staffActionsAppearAsNoticesWithoutAReload() {
         alice.signIn("/");
         browser.find("li[data-seat='41']");
-        Instant start = alice.node.one.clock.now().plusSeconds(7_200);
+        Instant start = alice.node.testNode.clock.now().plusSeconds(7_200);
         String body = "{\"user\":\"%d\",\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         alice.staff("/v1/reservations", body.formatted(ALICE, start, start.plusSeconds(3_600)));
         browser.find(".badge");
@@ -102,7 +102,7 @@ class StudentPagesTest {
         browser.press(".messages .main");
         browser.find(".messages [name=code]");
         alice.check("mail-code");
-        browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
+        browser.fill(".messages [name=code]", alice.node.testNode.emailCodes.get(email));
         browser.fill(".messages [name=password]", "password123");
         browser.press(".messages .main");
         browser.find("#app:not([aria-busy]) .messages [name=OFFERS]");
@@ -127,13 +127,13 @@ class StudentPagesTest {
         assertThat(staffRead("/v1/users/" + ALICE)).contains(email, "reminders:mail+phone");
         checkBounceWarningAndRetry(email);
 
-        Instant now = alice.node.one.clock.now();
+        Instant now = alice.node.testNode.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         String made = alice.staff("/v1/reservations", body.formatted(ALICE, FIRST_SEAT, now, now.plusSeconds(3_600)));
         int reservation =
                 JsonParser.parseString(made).getAsJsonObject().get("id").getAsInt();
         browser.run("localStorage.clear()"); // as on a device where nobody is signed in
-        alice.open(alice.node.link(ALICE, ActionLink.Action.CHECK_IN, reservation, now.plusSeconds(3_600)));
+        alice.open(alice.node.actionLink(ALICE, ActionLink.Action.CHECK_IN, reservation, now.plusSeconds(3_600)));
         browser.await(".desk h1", "38");
         alice.check("link");
         browser.press(".main");
@@ -161,7 +161,7 @@ class StudentPagesTest {
                 .getAsJsonObject()
                 .get("create_time")
                 .getAsString();
-        alice.open(alice.node.link(ALICE, ActionLink.Action.TAKE_SEAT, 40, Instant.parse(since)));
+        alice.open(alice.node.actionLink(ALICE, ActionLink.Action.TAKE_SEAT, 40, Instant.parse(since)));
         browser.await(".state", "This offer has expired");
         browser.await("a.main", "Find a seat");
         alice.check("link-late");
@@ -285,7 +285,7 @@ class StudentPagesTest {
     void slotsOfTheChosenWeekdayAreOfferedAndExplained() {
         alice.staff("/v1/bookingRules:set", "{\"slots\":\"08:00-13:00, 13:00-18:00\"}");
         alice.staff("/v1/bookingRules:set", "{\"weekdays\":[\"SATURDAY\",\"SUNDAY\"],\"slots\":\"09:00-14:00\"}");
-        LocalDate saturday = LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC)
+        LocalDate saturday = LocalDate.ofInstant(alice.node.testNode.clock.now(), ZoneOffset.UTC)
                 .plusDays(1)
                 .with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
         alice.signIn("/");

@@ -46,7 +46,7 @@ class TruePagesTest {
 
     @BeforeEach
     void start() {
-        long fromNoon = alice.node.one.clock.now().getEpochSecond() / 3_600 % 24 - 12;
+        long fromNoon = alice.node.testNode.clock.now().getEpochSecond() / 3_600 % 24 - 12;
         alice.staff("/v1/openingHours:set", "{\"time_zone\":\"Etc/GMT%+d\"}".formatted(fromNoon));
         browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", NETWORK));
     }
@@ -144,7 +144,7 @@ class TruePagesTest {
     @Test
     void laterReservationShortensAWalkInAndKeepsItsTimesWhenItMoves() {
         alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1}");
-        Instant start = alice.node.one.clock.now().plus(Duration.ofMinutes(90));
+        Instant start = alice.node.testNode.clock.now().plus(Duration.ofMinutes(90));
         reserveForAlice(start, Duration.ofHours(8));
         alice.signIn("/s/" + (FIRST_SEAT + 1));
 
@@ -170,7 +170,7 @@ class TruePagesTest {
         alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1}");
         alice.changeSeat(FIRST_SEAT, "{\"group_room\":true,\"people\":6}");
         alice.changeSeat(FIRST_SEAT + 1, "{\"group_room\":true,\"people\":2}");
-        Instant now = alice.node.one.clock.now();
+        Instant now = alice.node.testNode.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"people\":4,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         alice.staff("/v1/reservations", body.formatted(WebNode.ALICE, FIRST_SEAT, now, now.plusSeconds(3_600)));
 
@@ -184,7 +184,7 @@ class TruePagesTest {
         alice.staff(
                 "/v1/bookingRules:set",
                 "{\"branch\":\"Engineering Library\",\"area\":\"Computer Lab\",\"day_minutes_max\":120}");
-        reserveForAlice(alice.node.one.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));
+        reserveForAlice(alice.node.testNode.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));
         alice.signIn("/");
         browser.press(".when");
         browser.press(".asks .tomorrow");
@@ -199,7 +199,7 @@ class TruePagesTest {
     @Test
     void refusalAppearsBesideTheButtonAndOffersWhatIsLeft() {
         alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":180}");
-        reserveForAlice(alice.node.one.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));
+        reserveForAlice(alice.node.testNode.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));
         alice.signIn("/");
         browser.press(".when");
         browser.press(".asks .tomorrow");
@@ -332,7 +332,7 @@ class TruePagesTest {
 
     @Test
     void deskFindsAReservationByItsNumber() throws Exception {
-        alice.othersTake(FIRST_SEAT, alice.node.one.clock.now().plus(Duration.ofDays(2)), Duration.ofHours(1));
+        alice.othersTake(FIRST_SEAT, alice.node.testNode.clock.now().plus(Duration.ofDays(2)), Duration.ofHours(1));
         browser.resize(1280, 820);
         Librarian.signIn(alice.node, browser);
 
@@ -373,7 +373,7 @@ class TruePagesTest {
 
     /** Returns tomorrow's noon in the library's time zone. */
     private Instant tomorrow() {
-        return alice.node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(1));
+        return alice.node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(1));
     }
 
     private void reserveForAlice(Instant start, Duration length) {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonPrimitive;
 import dlsms.browser.Browser;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

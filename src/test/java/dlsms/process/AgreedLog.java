@@ -31,7 +31,7 @@ record AgreedLog(List<LogLine> lines) {
                 .map(node -> heldBy(cluster.operator(node), through))
                 .toList();
         assertThat(logs).containsOnly(logs.getFirst());
-        assertThat(logs.getFirst().through()).isEqualTo(through);
+        assertThat(logs.getFirst().lastIndex()).isEqualTo(through);
         return logs.getFirst();
     }
 
@@ -45,20 +45,20 @@ record AgreedLog(List<LogLine> lines) {
     }
 
     /** Returns the index of the last entry. */
-    long through() {
+    long lastIndex() {
         return lines.getLast().getIndex();
     }
 
     /** Asserts that this log starts with all entries of {@code before}. */
-    void assertGoesOnFrom(AgreedLog before) {
+    void assertExtends(AgreedLog before) {
         assertThat(lines).startsWith(before.lines().toArray(LogLine[]::new));
     }
 
     /** Asserts that the entry named in the answer contains {@code text}, and returns its index. */
-    long assertHolds(String text, String answer) {
+    long assertContains(String text, String answer) {
         assertThat(answer).matches("Executed \\Q" + text + "\\E at index \\d+ \\(term \\d+\\)");
         long index = Long.parseLong(answer.replaceAll(".* at index (\\d+) .*", "$1"));
-        assertThat(index).isBetween(1L, through());
+        assertThat(index).isBetween(1L, lastIndex());
         var line = lines.get((int) index - 1);
         assertThat(line.getText()).contains("operation " + text + " by ");
         assertThat(answer).endsWith("(term " + line.getTerm() + ")");

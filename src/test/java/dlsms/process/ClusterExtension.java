@@ -41,7 +41,7 @@ final class ClusterExtension implements BeforeAllCallback, BeforeEachCallback, A
     @Override
     public void beforeEach(ExtensionContext context) {
         if (shared) {
-            cluster().launchMissing();
+            cluster().launchStopped();
         } else {
             start(context);
         }

@@ -34,9 +34,9 @@ class ClusterScriptIT {
     @BeforeEach
     void findPorts() {
         // Node N listens on base port + N, so reserve three ranges of consecutive ports.
-        int grpc = FreePorts.takeRun(NODES) - 1;
-        int peer = FreePorts.takeRun(NODES) - 1;
-        int http = FreePorts.takeRun(NODES) - 1;
+        int grpc = FreePorts.takeConsecutive(NODES) - 1;
+        int peer = FreePorts.takeConsecutive(NODES) - 1;
+        int http = FreePorts.takeConsecutive(NODES) - 1;
         bases = List.of("--grpc-port-base", "" + grpc, "--peer-port-base", "" + peer, "--http-port-base", "" + http);
         addresses = "127.0.0.1:" + (grpc + 1);
     }

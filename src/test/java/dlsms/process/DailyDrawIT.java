@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.auth.FastPasswords;
 import dlsms.tier.Tier;
 import dlsms.wire.library.GetStatusResponse;
 import java.net.URI;
@@ -60,10 +60,10 @@ class DailyDrawIT {
         try (http;
                 var cluster = RealCluster.prepare("daily-draw", nodes, List.of())) {
             entries().writeTo(cluster);
-            cluster.started().awaitSameState();
+            cluster.startAll().awaitSameState();
             for (int draw = 0; draw < DRAWS; draw++) {
                 draw(cluster, firstDay.plusDays(draw), nodes > 1 && draw == DRAWS - 1);
-                cluster.launchMissing();
+                cluster.launchStopped();
                 assertThat(cluster.awaitSameState().stream()
                                 .map(GetStatusResponse::getStateHash)
                                 .distinct())
@@ -77,11 +77,11 @@ class DailyDrawIT {
         for (int seat = 0; seat < SEATS; seat++) {
             log.add(
                     Actor.SYSTEM,
-                    new SeatCommand.AddSeat("Main", "Room " + seat * AREAS / SEATS, seat % 2 == 0, false, false));
+                    new LibraryCommand.AddSeat("Main", "Room " + seat * AREAS / SEATS, seat % 2 == 0, false, false));
         }
         log.add(
                 Actor.SYSTEM,
-                new SeatCommand.SetBookingRules(
+                new LibraryCommand.SetBookingRules(
                         Scope.ALL,
                         new TreeMap<>(Map.of(
                                 BookingRule.DAILY_DRAW,
@@ -92,7 +92,7 @@ class DailyDrawIT {
                                 1))));
         var dice = new Random(1);
         for (int user = 1; user <= ENTRIES; user++) {
-            log.add(Actor.SYSTEM, new SeatCommand.Register("S" + user, "Student " + user, "", Role.STUDENT));
+            log.add(Actor.SYSTEM, new LibraryCommand.Register("S" + user, "Student " + user, "", Role.STUDENT));
             List<SeatPreference> preferences = List.of(
                     SeatPreference.of(new SeatId(dice.nextInt(1, SEATS + 1))),
                     new SeatPreference(
@@ -102,12 +102,12 @@ class DailyDrawIT {
                             Optional.empty()),
                     new SeatPreference(Optional.empty(), new Scope("Main", ""), List.of(), Optional.empty()));
             for (int draw = 0; draw < DRAWS; draw++) {
-                var wish =
-                        new SeatWish(new UserId(user), morning(firstDay.plusDays(draw)), preferences, PartyWish.ALONE);
+                var wish = new SeatCriteria(
+                        new UserId(user), morning(firstDay.plusDays(draw)), preferences, PartyRequest.ALONE);
                 log.add(Actor.SYSTEM, new DrawCommand.EnterDraw(wish, List.of()));
             }
         }
-        log.add(Actor.SYSTEM, new SeatCommand.Register("script", "Script", QuickPasswords.SAMPLE_HASH, Role.STUDENT));
+        log.add(Actor.SYSTEM, new LibraryCommand.Register("script", "Script", FastPasswords.SAMPLE_HASH, Role.STUDENT));
         return log;
     }
 

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 /** Adds one record of every kind that {@link LoadClient} does not create to a cluster with sample data. */
 final class FilledCluster {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int USER = 1;
     private static final int ANOTHER_USER = 2;
 
@@ -51,16 +51,16 @@ final class FilledCluster {
                         .setStudentId("L1")
                         .setName("Librarian")
                         .setPassword("a long password")
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build());
         operator.operator()
                 .setRetention(SetRetentionRequest.newBuilder()
                         .setDays(30)
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build());
         operator.submit("filled");
         changeMembers();
-        notifySomebody();
+        triggerWaitlistNotice();
         endSomeReservations();
     }
 
@@ -74,7 +74,7 @@ final class FilledCluster {
     /** Retries a membership change until it has been applied. It has no request id, and only the leader accepts it. */
     private void change(ChangeMemberRequest request, Predicate<List<String>> isMade) {
         await("the members have changed")
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .ignoreException(StatusRuntimeException.class)
                 .until(() -> {
                     var leader = cluster.operator(cluster.awaitLeader()).operator();
@@ -87,48 +87,48 @@ final class FilledCluster {
                 });
     }
 
-    private void notifySomebody() {
-        int seat = seat();
+    private void triggerWaitlistNotice() {
+        int seat = addSeat();
         var reserved = reserve(seat, now.plusDays(2), now.plusDays(2).plusHours(1));
         operator.waitlist()
                 .addToWaitlist(AddToWaitlistRequest.newBuilder()
                         .setUserId(ANOTHER_USER)
                         .setSeatId(seat)
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build());
         operator.reservations()
                 .cancelReservation(CancelReservationRequest.newBuilder()
                         .setReservationId(reserved.getId())
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build());
     }
 
     /** Creates a no-show and a completed reservation. The load creates the other statuses. */
     private void endSomeReservations() {
-        reserve(seat(), now.minusHours(1), now.plusHours(1));
-        int seat = seat();
+        reserve(addSeat(), now.minusHours(1), now.plusHours(1));
+        int seat = addSeat();
         LocalDateTime start = LocalDateTime.now(ZoneOffset.UTC); // the earlier steps can take more than 20 s
         var used = reserve(seat, start.minusMinutes(1), start.plusSeconds(20));
         operator.reservations()
                 .checkIn(CheckInRequest.newBuilder()
                         .setReservationId(used.getId())
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build());
         var request = GetUserReservationsRequest.newBuilder().setUserId(USER).build();
         await("one reservation of each end")
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .until(() -> operator.reservations().getUserReservations(request).getReservationsList().stream()
                         .map(ReservationDetail::getStatus)
                         .toList()
                         .containsAll(List.of("CANCELLED", "NO_SHOW", "COMPLETED")));
     }
 
-    private int seat() {
+    private int addSeat() {
         return operator.operator()
                 .addSeat(AddSeatRequest.newBuilder()
                         .setBranch("Main Library") // this branch's rules declare a no-show immediately
                         .setArea("Upgraded Zone")
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build())
                 .getSeat()
                 .getId();
@@ -139,14 +139,14 @@ final class FilledCluster {
                 .createReservation(CreateReservationRequest.newBuilder()
                         .setUserId(USER)
                         .setSeatId(seat)
-                        .setStartTime(SlotPool.text(start))
-                        .setEndTime(SlotPool.text(end))
-                        .setRequestId(id())
+                        .setStartTime(SlotPool.format(start))
+                        .setEndTime(SlotPool.format(end))
+                        .setRequestId(requestId())
                         .build())
                 .getReservation();
     }
 
-    private static String id() {
+    private static String requestId() {
         return "filled-" + UUID.randomUUID();
     }
 }

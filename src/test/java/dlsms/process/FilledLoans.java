@@ -45,7 +45,7 @@ final class FilledLoans {
     }
 
     private List<Integer> addLockers(String area) {
-        operator.loans(id())
+        operator.loans(requestId())
                 .addLoanPlaces(AddLoanPlacesRequest.newBuilder()
                         .setBranch(BRANCH)
                         .setKind(LoanPlace.Kind.LOCKER)
@@ -53,7 +53,7 @@ final class FilledLoans {
                         .setLabels("L1-L2")
                         .build());
         var list = ListLoanPlacesRequest.newBuilder().setBranch(BRANCH).build();
-        return operator.loans(id()).listLoanPlaces(list).getPlacesList().stream()
+        return operator.loans(requestId()).listLoanPlaces(list).getPlacesList().stream()
                 .filter(place -> place.getArea().equals(area))
                 .map(LoanPlace::getId)
                 .toList();
@@ -65,7 +65,7 @@ final class FilledLoans {
                         .setStudentId(studentId)
                         .setName(studentId)
                         .setPassword(PASSWORD)
-                        .setRequestId(id())
+                        .setRequestId(requestId())
                         .build());
         return studentId;
     }
@@ -76,8 +76,8 @@ final class FilledLoans {
                 .setUser("student:" + studentId)
                 .setFirstDay(day(-1))
                 .setLastDay(day(60));
-        int loan = operator.loans(id()).createLoan(request.build()).getId();
-        operator.loans(id())
+        int loan = operator.loans(requestId()).createLoan(request.build()).getId();
+        operator.loans(requestId())
                 .handOverKey(HandOverKeyRequest.newBuilder()
                         .setLoanId(loan)
                         .setKey("K1")
@@ -95,14 +95,16 @@ final class FilledLoans {
                 .setNumber(number(9))
                 .setSubstitute(number(13));
         var request = CreateAllocationRequest.newBuilder().setTerms(terms).addPlaceIds(locker);
-        return operator.allocations(id()).createAllocation(request.build()).getId();
+        return operator.allocations(requestId())
+                .createAllocation(request.build())
+                .getId();
     }
 
     private void apply(int allocation, String studentId) {
         var login = LoginRequest.newBuilder().setStudentId(studentId).setPassword(PASSWORD);
         String token = operator.accounts().login(login.build()).getToken();
         cluster.client(leader, Optional.of(token))
-                .allocations(id())
+                .allocations(requestId())
                 .apply(ApplyRequest.newBuilder()
                         .setAllocationId(allocation)
                         .setAnyOther(true)
@@ -126,7 +128,7 @@ final class FilledLoans {
         return LocalDate.now(ZoneOffset.UTC).plusDays(daysAhead).toString();
     }
 
-    private static String id() {
+    private static String requestId() {
         return "loans-" + UUID.randomUUID();
     }
 }

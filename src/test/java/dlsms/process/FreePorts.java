@@ -21,7 +21,7 @@ public final class FreePorts {
 
     private static final int PORTS = 2_000;
     private static final int PARTS = 8;
-    private static final int LOWEST = 15_000 + PORTS * part();
+    private static final int LOWEST = 15_000 + PORTS * lockPart();
     private static final int HIGHEST = LOWEST + PORTS - 1;
     private static final Set<Integer> TAKEN = new HashSet<>();
 
@@ -32,7 +32,7 @@ public final class FreePorts {
      *
      * @return the number of the locked part, or of the last part if all are taken
      */
-    private static int part() {
+    private static int lockPart() {
         for (int part = 0; part < PARTS; part++) {
             Path file = Path.of(System.getProperty("java.io.tmpdir"), "dlsms-test-ports-" + part);
             try {
@@ -68,7 +68,7 @@ public final class FreePorts {
     }
 
     /** Returns the first of {@code count} consecutive free ports. Thread-safe. */
-    public static synchronized int takeRun(int count) {
+    public static synchronized int takeConsecutive(int count) {
         var random = RandomGenerator.getDefault();
         while (true) {
             int first = random.nextInt(LOWEST, HIGHEST - count);

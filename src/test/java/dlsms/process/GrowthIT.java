@@ -36,7 +36,7 @@ class GrowthIT {
     @AfterEach
     void endAll() {
         running.values().forEach(Process::destroyForcibly);
-        RealCluster.removeBelow(folder);
+        RealCluster.deleteContents(folder);
     }
 
     @Test

@@ -4,18 +4,18 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.core.lot.PublicNumber;
 import dlsms.core.lot.RandomTickets;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
-import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.auth.FastPasswords;
 import dlsms.wire.library.LoginRequest;
 import dlsms.wire.v1.Draw;
 import dlsms.wire.v1.EnterNumberRequest;
@@ -44,7 +44,7 @@ final class LargeDraw implements AutoCloseable {
     static final int APPLICANTS = 5_200;
     static final int LOCKERS = 900;
 
-    private static final int WISHES = 10;
+    private static final int PREFERENCES = 10;
     private static final int SEATS = 50;
     private static final String BRANCH = "Main Library";
     private static final String NUMBER = Sha256.hex("a public number");
@@ -53,7 +53,7 @@ final class LargeDraw implements AutoCloseable {
     final Instant applyUntil;
 
     private final PreparedLog log = new PreparedLog();
-    private final Random dice = new Random(1);
+    private final Random random = new Random(1);
 
     /**
      * @param untilFreeze the time until the applications are frozen; may be negative. The public random number is
@@ -61,43 +61,43 @@ final class LargeDraw implements AutoCloseable {
      */
     LargeDraw(Duration untilFreeze) {
         applyUntil = Instant.now().plus(untilFreeze);
-        furnish();
+        addUsersAndPlaces();
         log.add(Actor.SYSTEM, new AllocationCommand.Announce(terms(), false));
         for (int user = 1; user <= APPLICANTS; user++) {
             // Low numbers are more popular, as lockers near the door are.
-            List<Integer> wishes = dice.doubles()
+            List<Integer> wishes = random.doubles()
                     .mapToObj(share -> 1 + (int) (LOCKERS * share * share))
                     .distinct()
-                    .limit(WISHES)
+                    .limit(PREFERENCES)
                     .toList();
             log.add(
                     new Actor(new UserId(user), Role.STUDENT, ""),
-                    new AllocationCommand.Apply(1, RandomTickets.code(dice), wishes, user % 4 == 0));
+                    new AllocationCommand.Apply(1, RandomTickets.code(random), wishes, user % 4 == 0));
         }
         if (untilFreeze.isNegative()) {
             log.stamp = applyUntil;
-            log.add(Actor.SYSTEM, new SeatCommand.Tick());
+            log.add(Actor.SYSTEM, new LibraryCommand.Tick());
         }
         log.writeTo(cluster);
-        cluster.started();
+        cluster.startAll();
     }
 
-    private void furnish() {
+    private void addUsersAndPlaces() {
         for (int user = 1; user <= APPLICANTS; user++) {
-            log.add(Actor.SYSTEM, new SeatCommand.Register("S" + user, "Student " + user, "", Role.STUDENT));
+            log.add(Actor.SYSTEM, new LibraryCommand.Register("S" + user, "Student " + user, "", Role.STUDENT));
             if (user % 10 == 0) {
                 log.add(
                         Actor.SYSTEM,
-                        new SeatCommand.ChangeUser(
+                        new LibraryCommand.ChangeUser(
                                 new UserId(user),
-                                UserChange.described(Optional.empty(), Optional.empty(), Optional.of("PhD"))));
+                                UserChange.ofBasicFields(Optional.empty(), Optional.empty(), Optional.of("PhD"))));
             }
         }
         Stream.of("desk1", "desk2")
                 .forEach(id -> log.add(
-                        Actor.SYSTEM, new SeatCommand.Register(id, id, QuickPasswords.SAMPLE_HASH, Role.STAFF)));
+                        Actor.SYSTEM, new LibraryCommand.Register(id, id, FastPasswords.SAMPLE_HASH, Role.STAFF)));
         IntStream.range(0, SEATS)
-                .forEach(seat -> log.add(Actor.SYSTEM, new SeatCommand.AddSeat(BRANCH, "Hall", true, false, false)));
+                .forEach(seat -> log.add(Actor.SYSTEM, new LibraryCommand.AddSeat(BRANCH, "Hall", true, false, false)));
         List<String> labels =
                 IntStream.rangeClosed(1, LOCKERS).mapToObj(label -> "L" + label).toList();
         log.add(
@@ -122,15 +122,16 @@ final class LargeDraw implements AutoCloseable {
     }
 
     /** Returns a client of the first or the second member of staff. */
-    NodeClient desk(int which, RealNode node) {
+    NodeClient staffClient(int which, RealNode node) {
         var login = LoginRequest.newBuilder()
                 .setStudentId("desk" + which)
                 .setPassword("password123")
                 .build();
         return cluster.client(
                 node,
-                Optional.of(answer(() -> cluster.operator(node).accounts().login(login))
-                        .getToken()));
+                Optional.of(
+                        callWithRetry(() -> cluster.operator(node).accounts().login(login))
+                                .getToken()));
     }
 
     /** Enters the public random number, and returns whether that triggered the draw. */
@@ -139,16 +140,17 @@ final class LargeDraw implements AutoCloseable {
                 .setAllocationId(1)
                 .setNumber(NUMBER)
                 .build();
-        return answer(() -> desk.allocations("the number").enterNumber(request)).getDrawn();
+        return callWithRetry(() -> desk.allocations("the number").enterNumber(request))
+                .getDrawn();
     }
 
     Draw draw(RealNode node) {
         var request = GetAllocationRequest.newBuilder().setAllocationId(1).build();
-        return answer(() -> cluster.operator(node).allocations("").getDraw(request));
+        return callWithRetry(() -> cluster.operator(node).allocations("").getDraw(request));
     }
 
     /** Retries the call while there is no leader, which can happen on a busy machine. */
-    private static <T> T answer(Callable<T> call) {
+    private static <T> T callWithRetry(Callable<T> call) {
         return await("an answer")
                 .atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)

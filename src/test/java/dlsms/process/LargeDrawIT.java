@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.lot.DrawProgram;
-import dlsms.core.seat.Cause;
+import dlsms.core.model.Cause;
 import dlsms.tier.Tier;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.v1.Draw;
@@ -27,14 +27,14 @@ class LargeDrawIT {
             RealCluster cluster = large.cluster;
 
             RealNode first = cluster.awaitLeader();
-            assertThat(LargeDraw.enterNumber(large.desk(1, first))).isFalse();
+            assertThat(LargeDraw.enterNumber(large.staffClient(1, first))).isFalse();
             first.kill();
             RealNode second = cluster.awaitLeader();
-            assertThat(LargeDraw.enterNumber(large.desk(2, second))).isTrue();
+            assertThat(LargeDraw.enterNumber(large.staffClient(2, second))).isTrue();
             second.kill(); // it has not yet notified all waitlisted applicants
             load.untilNextWrite();
             load.stop();
-            cluster.launchMissing();
+            cluster.launchStopped();
             cluster.awaitLeader();
 
             await("all who wait are told")
@@ -52,7 +52,7 @@ class LargeDrawIT {
             assertThat(draw.getAllocation().getOfferedCount()).isEqualTo(LargeDraw.LOCKERS);
             assertThat(DrawProgram.run(folder, DrawProgram.json(draw)))
                     .contains(LargeDraw.APPLICANTS + " tickets agree");
-            load.assertEachIsThereOnce();
+            load.assertEachWriteAppliedOnce();
         }
     }
 

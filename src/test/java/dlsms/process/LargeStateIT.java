@@ -71,7 +71,7 @@ class LargeStateIT {
                     .setEndTime(hour.end())
                     .build();
             flight.acquire();
-            client.reserveLater(request).whenComplete((answer, error) -> {
+            client.reserveAsync(request).whenComplete((answer, error) -> {
                 flight.release();
                 if (error != null) {
                     errors.incrementAndGet();

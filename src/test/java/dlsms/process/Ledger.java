@@ -29,29 +29,29 @@ final class Ledger {
     private final ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
 
     /** Records a new reservation. A duplicate id is a violation: two callers got the same reservation. */
-    void reserved(Reservation reservation) {
+    void recordReservation(Reservation reservation) {
         if (reservations.put(reservation.getId(), reservation) != null) {
-            violation("reservation " + reservation.getId() + " was given out twice");
+            recordViolation("reservation " + reservation.getId() + " was given out twice");
         }
     }
 
-    void cancelled(Reservation reservation) {
+    void recordCancellation(Reservation reservation) {
         reservations.put(reservation.getId(), reservation);
     }
 
     /** Records that the outcome of a cancellation is unknown. */
-    void unsure(Reservation reservation) {
+    void recordUnknownOutcome(Reservation reservation) {
         reservations.remove(reservation.getId());
     }
 
     /** Records a waitlist entry, keyed by its desired time, which is unique. */
     void waits(WaitlistEntry entry) {
         if (waits.put(entry.getDesiredTime(), entry) != null) {
-            violation("a place in the waitlist was given out twice: " + entry);
+            recordViolation("a place in the waitlist was given out twice: " + entry);
         }
     }
 
-    void violation(String text) {
+    void recordViolation(String text) {
         violations.add(text);
     }
 

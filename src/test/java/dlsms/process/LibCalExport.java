@@ -40,7 +40,7 @@ final class LibCalExport {
 
     private final LocalDate today = LocalDate.now(ZoneId.of("America/Chicago"));
     private final LocalDateTime currentFrom = today.minusDays(7).atStartOfDay();
-    private final Random dice = new Random(1);
+    private final Random random = new Random(1);
     private final List<Booking> bookings = new ArrayList<>();
     private final int spaces;
     private int people;
@@ -51,8 +51,8 @@ final class LibCalExport {
         this.spaces = spaces;
         people = spaces * ACCOUNTS_PER_SPACE;
         for (int at = pastBookings - 1; at >= 0; at--) {
-            State state = dice.nextInt(4) > 0 ? State.USED : dice.nextBoolean() ? State.MISSED : State.CANCELLED;
-            int person = dice.nextInt(people) + (dice.nextInt(10) == 0 ? 2 * people : 0);
+            State state = random.nextInt(4) > 0 ? State.USED : random.nextBoolean() ? State.MISSED : State.CANCELLED;
+            int person = random.nextInt(people) + (random.nextInt(10) == 0 ? 2 * people : 0);
             book(at % spaces, person, -1 - at / spaces, state);
         }
         for (int at = 0; at < spaces * FUTURE_BOOKINGS_PER_SPACE; at++) {
@@ -63,13 +63,13 @@ final class LibCalExport {
     /** Every 25th booking lasts longer than the guide's rules allow. */
     private void book(int space, int person, int day, State state) {
         lastId += 1;
-        int hours = lastId % 25 == 0 ? 5 : dice.nextInt(1, 5);
+        int hours = lastId % 25 == 0 ? 5 : random.nextInt(1, 5);
         bookings.add(
-                new Booking(lastId, space, person, today.plusDays(day).atTime(dice.nextInt(8, 16), 0), hours, state));
+                new Booking(lastId, space, person, today.plusDays(day).atTime(random.nextInt(8, 16), 0), hours, state));
     }
 
     /** Deletes, cancels and moves bookings, and adds people with new ones. */
-    void stayInUse() {
+    void simulateFurtherUse() {
         bookings.removeIf(each -> each.state() == State.UPCOMING && each.id() % 10 == 1);
         bookings.replaceAll(each -> switch (each.start().isBefore(currentFrom) ? 0 : each.id() % 10) {
             case 2 -> each.with(each.start(), State.CANCELLED);

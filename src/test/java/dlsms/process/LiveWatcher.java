@@ -22,42 +22,42 @@ import java.util.concurrent.locks.LockSupport;
  * the last event. Runs on its own thread.
  */
 final class LiveWatcher implements Runnable {
-    private static final long PAUSE_NANOS = 50_000_000;
+    private static final long RETRY_DELAY_NANOS = 50_000_000;
 
     private final HttpClient client;
     private final String token;
     private final List<URI> streams;
-    private final Seen seen;
+    private final SharedObservations observations;
     private final Map<Integer, String> seats = new TreeMap<>();
-    private volatile Picture picture = new Picture(0, "");
-    private volatile int begun;
+    private volatile SeatsAtIndex latest = new SeatsAtIndex(0, "");
+    private volatile int streamsOpened;
 
     /**
      * The observations shared by all watchers.
      *
-     * @param pictures the seat states by log index
-     * @param faults the duplicate events and mismatches found
+     * @param seatsByIndex the seat states by log index
+     * @param violations the duplicate events and mismatches found
      */
-    record Seen(ConcurrentMap<Long, String> pictures, List<String> faults) {}
+    record SharedObservations(ConcurrentMap<Long, String> seatsByIndex, List<String> violations) {}
 
     /** The state of the seats at a log index. */
-    record Picture(long index, String seats) {}
+    record SeatsAtIndex(long index, String seats) {}
 
     /** @param streams the stream URL of each node, in the order in which they are tried */
-    LiveWatcher(HttpClient client, String token, List<URI> streams, Seen seen) {
+    LiveWatcher(HttpClient client, String token, List<URI> streams, SharedObservations seen) {
         this.client = client;
         this.token = token;
         this.streams = List.copyOf(streams);
-        this.seen = seen;
+        this.observations = seen;
     }
 
-    Picture picture() {
-        return picture;
+    SeatsAtIndex latest() {
+        return latest;
     }
 
     /** Returns the number of streams opened so far. */
-    int begun() {
-        return begun;
+    int streamsOpened() {
+        return streamsOpened;
     }
 
     @Override
@@ -66,7 +66,7 @@ final class LiveWatcher implements Runnable {
             try {
                 watch(streams.get(node % streams.size()));
             } catch (IOException | UncheckedIOException e) {
-                LockSupport.parkNanos(PAUSE_NANOS); // the node is down; try the next node
+                LockSupport.parkNanos(RETRY_DELAY_NANOS); // the node is down; try the next node
             } catch (InterruptedException e) {
                 return;
             }
@@ -75,39 +75,39 @@ final class LiveWatcher implements Runnable {
 
     private void watch(URI stream) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(stream).header("Authorization", "Bearer " + token);
-        if (picture.index() > 0) {
-            request.header("Last-Event-ID", Long.toString(picture.index()));
+        if (latest.index() > 0) {
+            request.header("Last-Event-ID", Long.toString(latest.index()));
         }
         var answer = client.send(request.build(), BodyHandlers.ofInputStream());
         try (var lines = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
             if (answer.statusCode() != 200) {
                 throw new IOException("status " + answer.statusCode());
             }
-            begun += 1;
+            streamsOpened += 1;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith("data: ")) {
-                    take(JsonParser.parseString(line.substring(6)).getAsJsonObject());
+                    onEvent(JsonParser.parseString(line.substring(6)).getAsJsonObject());
                 }
             }
         }
     }
 
-    private void take(JsonObject event) {
+    private void onEvent(JsonObject event) {
         long index = event.get("index").getAsLong();
         boolean tellsNothing = !event.get("complete").getAsBoolean()
                 && event.getAsJsonArray("seats").isEmpty();
-        if (index < picture.index() || index == picture.index() && !tellsNothing) {
-            seen.faults().add("told of " + index + " after " + picture.index());
+        if (index < latest.index() || index == latest.index() && !tellsNothing) {
+            observations.violations().add("told of " + index + " after " + latest.index());
         }
         if (event.get("complete").getAsBoolean()) {
             seats.clear();
         }
         event.getAsJsonArray("seats")
                 .forEach(seat -> seats.put(seat.getAsJsonObject().get("id").getAsInt(), seat.toString()));
-        picture = new Picture(index, seats.values().toString());
-        var others = seen.pictures().putIfAbsent(index, picture.seats());
-        if (others != null && !others.equals(picture.seats())) {
-            seen.faults().add("at " + index + " one has " + picture.seats() + " and another " + others);
+        latest = new SeatsAtIndex(index, seats.values().toString());
+        var others = observations.seatsByIndex().putIfAbsent(index, latest.seats());
+        if (others != null && !others.equals(latest.seats())) {
+            observations.violations().add("at " + index + " one has " + latest.seats() + " and another " + others);
         }
     }
 }

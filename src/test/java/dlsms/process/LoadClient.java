@@ -62,7 +62,7 @@ final class LoadClient implements Runnable {
                     readOne();
                 }
             } catch (StatusRuntimeException e) {
-                load.ledger().violation("client " + number + ", request " + requests + ": " + e.getMessage());
+                load.ledger().recordViolation("client " + number + ", request " + requests + ": " + e.getMessage());
             }
             load.pause(random);
         }
@@ -78,12 +78,12 @@ final class LoadClient implements Runnable {
         var start = firstContested.plusMinutes(5L * random.nextInt(250));
         var end = start.plusMinutes(5L * (1 + random.nextInt(3)));
         try {
-            reserve(1 + random.nextInt(CONTESTED_SEATS), SlotPool.text(start), SlotPool.text(end));
+            reserve(1 + random.nextInt(CONTESTED_SEATS), SlotPool.format(start), SlotPool.format(end));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                 throw e;
             }
-            load.acknowledge(caller.begun());
+            load.acknowledge(caller.lastAttemptNanos());
         }
     }
 
@@ -97,8 +97,8 @@ final class LoadClient implements Runnable {
                 .build();
         var answer = caller.call(node -> node.reservations().createReservation(request));
         answer.ifPresent(created -> {
-            load.acknowledge(caller.begun());
-            load.ledger().reserved(created.getReservation());
+            load.acknowledge(caller.lastAttemptNanos());
+            load.ledger().recordReservation(created.getReservation());
             own.add(created.getReservation());
         });
     }
@@ -111,11 +111,11 @@ final class LoadClient implements Runnable {
                     .build();
             var answer = caller.call(node -> node.reservations().cancelReservation(request));
             if (answer.isEmpty()) {
-                load.ledger().unsure(reservation);
+                load.ledger().recordUnknownOutcome(reservation);
                 return;
             }
-            load.acknowledge(caller.begun());
-            load.ledger().cancelled(answer.orElseThrow().getReservation());
+            load.acknowledge(caller.lastAttemptNanos());
+            load.ledger().recordCancellation(answer.orElseThrow().getReservation());
         });
     }
 
@@ -126,11 +126,11 @@ final class LoadClient implements Runnable {
         var request = AddToWaitlistRequest.newBuilder()
                 .setUserId(user())
                 .setBranch("Main Library")
-                .setDesiredTime(SlotPool.text(desired))
+                .setDesiredTime(SlotPool.format(desired))
                 .setRequestId(requestId())
                 .build();
         caller.call(node -> node.waitlist().addToWaitlist(request)).ifPresent(answer -> {
-            load.acknowledge(caller.begun());
+            load.acknowledge(caller.lastAttemptNanos());
             load.ledger().waits(answer.getEntry());
         });
     }
@@ -147,7 +147,7 @@ final class LoadClient implements Runnable {
         caller.call(node -> node.reservations().getReservation(request)).ifPresent(answer -> {
             var found = answer.getReservation();
             if (!found.getStatus().equals(expected.getStatus()) || found.getSeatId() != expected.getSeatId()) {
-                load.ledger().violation("read " + found + ", but was told " + expected);
+                load.ledger().recordViolation("read " + found + ", but was told " + expected);
             }
         });
     }

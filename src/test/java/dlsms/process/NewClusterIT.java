@@ -22,7 +22,7 @@ class NewClusterIT {
     /** Returns false if a node printed READY without a leader, which can happen if its peers start seconds later. */
     private static boolean startsAndIsComplete() {
         try (var cluster = RealCluster.prepare("new-cluster", 3, List.of())) {
-            cluster.launchMissing();
+            cluster.launchStopped();
             if (cluster.nodes().stream()
                     .anyMatch(node -> node.outLines().getFirst().endsWith(" lacks=leader"))) {
                 return false;

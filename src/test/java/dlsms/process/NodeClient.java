@@ -54,8 +54,8 @@ public final class NodeClient implements AutoCloseable {
     private static final Metadata.Key<String> REQUEST_ID =
             Metadata.Key.of("x-request-id", Metadata.ASCII_STRING_MARSHALLER);
     private static final int ANSWER_BYTES_MAX = 64 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Duration SAMPLE_DATA_WITHIN = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SAMPLE_DATA_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOGIN_INTERVAL = Duration.ofMillis(200);
 
     private final ManagedChannel connection;
@@ -77,7 +77,7 @@ public final class NodeClient implements AutoCloseable {
         var channel = token.map(text -> ClientInterceptors.intercept(
                         connection, MetadataUtils.newAttachHeadersInterceptor(bearer(text))))
                 .orElse(connection);
-        return new NodeClient(connection, channel, PATIENCE);
+        return new NodeClient(connection, channel, DEFAULT_TIMEOUT);
     }
 
     private static Metadata bearer(String token) {
@@ -87,7 +87,7 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /** Returns a client on the same connection whose calls time out after {@code other}. */
-    public NodeClient within(Duration other) {
+    public NodeClient withTimeout(Duration other) {
         return new NodeClient(connection, channel, other);
     }
 
@@ -108,13 +108,13 @@ public final class NodeClient implements AutoCloseable {
      *
      * @param requestId the request id for a write
      */
-    public dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub timetable(String requestId) {
+    public dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub reservationsV1(String requestId) {
         return dlsms.wire.v1.ReservationServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(repeatable(requestId))
+                .withInterceptors(withRequestId(requestId))
                 .withDeadlineAfter(deadline);
     }
 
-    private static ClientInterceptor repeatable(String requestId) {
+    private static ClientInterceptor withRequestId(String requestId) {
         var headers = new Metadata();
         headers.put(REQUEST_ID, requestId);
         return MetadataUtils.newAttachHeadersInterceptor(headers);
@@ -123,20 +123,20 @@ public final class NodeClient implements AutoCloseable {
     /** @param requestId the request id for a write */
     public AllocationServiceBlockingStub allocations(String requestId) {
         return AllocationServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(repeatable(requestId))
+                .withInterceptors(withRequestId(requestId))
                 .withDeadlineAfter(deadline);
     }
 
     /** @param requestId the request id for a write */
     LoanServiceBlockingStub loans(String requestId) {
         return LoanServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(repeatable(requestId))
+                .withInterceptors(withRequestId(requestId))
                 .withDeadlineAfter(deadline);
     }
 
     dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub stays(String requestId) {
         return dlsms.wire.v1.ReservationServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(repeatable(requestId))
+                .withInterceptors(withRequestId(requestId))
                 .withDeadlineAfter(deadline);
     }
 
@@ -164,24 +164,24 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /** Sends the request asynchronously. The future completes on a gRPC thread. */
-    public CompletableFuture<Reservation> reserveLater(CreateReservationRequest request) {
+    public CompletableFuture<Reservation> reserveAsync(CreateReservationRequest request) {
         var result = new CompletableFuture<CreateReservationResponse>();
         ReservationServiceGrpc.newStub(channel)
                 .withDeadlineAfter(deadline)
-                .createReservation(request, new OnlyAnswer<>(result));
+                .createReservation(request, new UnaryObserver<>(result));
         return result.thenApply(CreateReservationResponse::getReservation);
     }
 
     /** Sends the request asynchronously. The future completes on a gRPC thread. */
-    public CompletableFuture<Reservation> cancelLater(CancelReservationRequest request) {
+    public CompletableFuture<Reservation> cancelAsync(CancelReservationRequest request) {
         var result = new CompletableFuture<CancelReservationResponse>();
         ReservationServiceGrpc.newStub(channel)
                 .withDeadlineAfter(deadline)
-                .cancelReservation(request, new OnlyAnswer<>(result));
+                .cancelReservation(request, new UnaryObserver<>(result));
         return result.thenApply(CancelReservationResponse::getReservation);
     }
 
-    private record OnlyAnswer<T>(CompletableFuture<T> result) implements StreamObserver<T> {
+    private record UnaryObserver<T>(CompletableFuture<T> result) implements StreamObserver<T> {
         @Override
         public void onNext(T answer) {
             result.complete(answer);
@@ -222,7 +222,7 @@ public final class NodeClient implements AutoCloseable {
                 .setPassword("password123")
                 .build();
         await("the sample data is there")
-                .atMost(SAMPLE_DATA_WITHIN)
+                .atMost(SAMPLE_DATA_TIMEOUT)
                 .pollInterval(LOGIN_INTERVAL)
                 .ignoreException(StatusRuntimeException.class)
                 .until(() -> !accounts().login(request).getToken().isEmpty());

@@ -62,12 +62,12 @@ class NodeFaultsIT {
     @AfterEach
     void assertThatNoWriteIsLostOrRepeated() {
         load.stop();
-        cluster.launchMissing();
+        cluster.launchStopped();
         var views = cluster.awaitSameState();
         assertThat(views)
                 .extracting(GetStatusResponse::getStateHash)
                 .containsOnly(views.getFirst().getStateHash());
-        load.assertEachIsThereOnce();
+        load.assertEachWriteAppliedOnce();
     }
 
     @AfterAll
@@ -88,25 +88,27 @@ class NodeFaultsIT {
     void watchersOfAKilledNodeResumeOnAnotherWithoutLostOrRepeatedEvents() throws Exception {
         var watched = cluster.awaitLeader();
         var token = cluster.operatorToken();
-        var seen = new LiveWatcher.Seen(new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
+        var seen = new LiveWatcher.SharedObservations(new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
         var client = HttpClient.newHttpClient();
         var watchers = IntStream.range(0, WATCHERS)
                 .mapToObj(i -> new LiveWatcher(client, token, streams(watched, i), seen))
                 .toList();
         var threads = watchers.stream().map(Thread::startVirtualThread).toList();
         try {
-            await("all watch the same node").until(() -> watchers.stream().allMatch(watcher -> watcher.begun() == 1));
+            await("all watch the same node")
+                    .until(() -> watchers.stream().allMatch(watcher -> watcher.streamsOpened() == 1));
             load.awaitMore(2 * WRITES);
             watched.kill();
-            await("all watch another node").until(() -> watchers.stream().allMatch(watcher -> watcher.begun() == 2));
+            await("all watch another node")
+                    .until(() -> watchers.stream().allMatch(watcher -> watcher.streamsOpened() == 2));
             load.awaitMore(2 * WRITES);
             load.stop();
             cluster.awaitSameState();
             var last = seats(client, cluster.awaitLeader(), token);
             await("all have the final state")
                     .until(() -> watchers.stream()
-                            .allMatch(watcher -> watcher.picture().seats().equals(last)));
-            assertThat(seen.faults()).isEmpty();
+                            .allMatch(watcher -> watcher.latest().seats().equals(last)));
+            assertThat(seen.violations()).isEmpty();
         } finally {
             threads.forEach(Thread::interrupt);
             client.shutdownNow();
@@ -211,7 +213,7 @@ class NodeFaultsIT {
         assertThat(lines(left, "event=majority-lost")).as("once").isEqualTo(lost + 1);
 
         long returned = lines(left, "event=majority-returned");
-        cluster.launchMissing();
+        cluster.launchStopped();
         cluster.awaitLeader();
         assertThat(dlsms("submit", "hello").exitCode()).isZero();
         awaitGoodStatus();

@@ -31,10 +31,10 @@ class NodeWithoutPeersIT {
 
         await("its log, read from its own disk").ignoreExceptions().untilAsserted(() -> {
             cluster.operator(alone).reconnect();
-            assertThat(AgreedLog.heldBy(cluster.operator(alone), agreed.through()))
+            assertThat(AgreedLog.heldBy(cluster.operator(alone), agreed.lastIndex()))
                     .isEqualTo(agreed);
         });
-        cluster.launchMissing();
-        AgreedLog.of(cluster).assertGoesOnFrom(agreed);
+        cluster.launchStopped();
+        AgreedLog.of(cluster).assertExtends(agreed);
     }
 }

@@ -25,7 +25,7 @@ class OperatorCasesIT {
         cluster.awaitLeader();
         var before = cluster.operator(cluster.node(0)).submit("before");
         var agreed = AgreedLog.of(cluster);
-        agreed.assertHolds("before", before.getResult());
+        agreed.assertContains("before", before.getResult());
 
         var leader = cluster.awaitLeader();
         leader.kill();
@@ -35,8 +35,8 @@ class OperatorCasesIT {
         leader.launch();
         leader.awaitReady();
         var all = AgreedLog.of(cluster);
-        all.assertGoesOnFrom(agreed);
-        all.assertHolds("after", after.getResult());
+        all.assertExtends(agreed);
+        all.assertContains("after", after.getResult());
     }
 
     @Test
@@ -52,7 +52,7 @@ class OperatorCasesIT {
         }
         assertThat(cluster.operator(cluster.node(0)).submit("").getResult()).startsWith("Executed noop at index ");
         var agreed = AgreedLog.of(cluster);
-        answers.forEach(agreed::assertHolds);
+        answers.forEach(agreed::assertContains);
     }
 
     @Test
@@ -74,9 +74,9 @@ class OperatorCasesIT {
         follower.awaitReady();
 
         var all = AgreedLog.of(cluster);
-        all.assertGoesOnFrom(agreed);
+        all.assertExtends(agreed);
         var indexes = IntStream.range(0, 200)
-                .mapToObj(i -> all.assertHolds("missed " + i, missed.get(i).getResult()))
+                .mapToObj(i -> all.assertContains("missed " + i, missed.get(i).getResult()))
                 .toList();
         assertThat(indexes).isSorted().doesNotHaveDuplicates();
     }
@@ -93,8 +93,8 @@ class OperatorCasesIT {
         assertThat(answers).allMatch(OperationResponse::getSuccess);
         var agreed = AgreedLog.of(cluster);
         var indexes = IntStream.range(0, 100)
-                .mapToObj(
-                        i -> agreed.assertHolds("operation " + i, answers.get(i).getResult()))
+                .mapToObj(i ->
+                        agreed.assertContains("operation " + i, answers.get(i).getResult()))
                 .toList();
         assertThat(indexes).doesNotHaveDuplicates();
     }

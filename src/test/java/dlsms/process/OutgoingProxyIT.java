@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.feature.account.StrictAccounts;
-import dlsms.feature.account.StrictCas;
-import dlsms.feature.messages.PushService;
-import dlsms.net.tls.Authority;
+import dlsms.feature.account.StrictCasServer;
+import dlsms.feature.account.StrictOidcProvider;
+import dlsms.feature.messages.push.FakePushService;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.servers.CampusProxy;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -35,13 +35,13 @@ class OutgoingProxyIT {
     private Path folder;
 
     private CampusProxy proxy;
-    private StrictAccounts campus;
+    private StrictOidcProvider campus;
 
     @BeforeEach
     void start() throws Exception {
         proxy = new CampusProxy(folder);
-        campus = StrictAccounts.secured(
-                Authority.in(folder.resolve("ca"), Instant.now()).issue("login", List.of("127.0.0.1"), Instant.now()));
+        campus = StrictOidcProvider.secured(CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now())
+                .issue("login", List.of("127.0.0.1"), Instant.now()));
     }
 
     @AfterEach
@@ -61,7 +61,7 @@ class OutgoingProxyIT {
 
     @Test
     void openIdConnectAndCasUseTheProxy() throws IOException {
-        try (var cas = new StrictCas()) {
+        try (var cas = new StrictCasServer()) {
             Tool.Result result = Tool.run(
                     "bin/dlsms",
                     withProxy(
@@ -71,7 +71,7 @@ class OutgoingProxyIT {
                             "--oidc=" + campus.issuer(),
                             "--oidc-ca=" + folder.resolve("ca/ca.crt"),
                             "--oidc-secret-file="
-                                    + Files.writeString(folder.resolve("secret"), StrictAccounts.SECRET)));
+                                    + Files.writeString(folder.resolve("secret"), StrictOidcProvider.SECRET)));
 
             assertThat(result.exitCode()).as(result.output()).isZero();
             assertThat(proxy.log()).contains("CONNECT " + campus.issuer().getAuthority(), "GET " + cas.address());
@@ -80,7 +80,7 @@ class OutgoingProxyIT {
 
     @Test
     void webhooksAndPushNotificationsUseTheProxy() throws Exception {
-        try (var phone = new PushService();
+        try (var phone = new FakePushService();
                 var cluster = RealCluster.start(
                         "proxy",
                         1,

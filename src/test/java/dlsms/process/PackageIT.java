@@ -53,9 +53,9 @@ class PackageIT {
                 "--disable-banner",
                 "--details=summary",
                 "--select-package=dlsms.integration.sheet",
-                "--select-class=dlsms.feature.imports.PeopleTableTest",
+                "--select-class=dlsms.feature.imports.people.PeopleTableTest",
                 "--select-class=dlsms.feature.imports.ImportsTest",
-                "--select-class=dlsms.feature.imports.HoursImportsTest");
+                "--select-class=dlsms.feature.imports.hours.HoursImportsTest");
     }
 
     private void serves(String dlsms) throws Exception {

@@ -22,7 +22,7 @@ public record PastVersion(String commit) {
      * Builds a version with its own scripts, including all libraries in target/lib. Skips the training run, which early
      * releases start from one of two shell functions.
      */
-    private static final String BUILD = """
+    private static final String BUILD_SCRIPT = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
             build_cache() { :; }; build_archives() { :; }
             build_once
@@ -30,7 +30,7 @@ public record PastVersion(String commit) {
               run_build "$home" package
             fi""";
 
-    private static final String TRAIN = """
+    private static final String TRAIN_SCRIPT = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
             if compgen -G "$home/target/app/*.aot"; then :
             elif declare -F train; then train
@@ -69,14 +69,14 @@ public record PastVersion(String commit) {
         synchronized (PastVersion.class) { // a file lock can't exclude threads of the same JVM
             unpack(home);
         }
-        run("/usr/bin/env", "bash", "-euc", BUILD, home.toString()); // holds the version's own build lock
+        run("/usr/bin/env", "bash", "-euc", BUILD_SCRIPT, home.toString()); // holds the version's own build lock
         return home;
     }
 
     /** Returns the checkout after its AOT training run, which is needed for a fair speed comparison. */
     public Path trainedHome() {
         Path home = home();
-        run("/usr/bin/env", "bash", "-euc", TRAIN, home.toString());
+        run("/usr/bin/env", "bash", "-euc", TRAIN_SCRIPT, home.toString());
         return home;
     }
 

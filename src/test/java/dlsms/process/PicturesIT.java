@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.api.HttpBody;
 import com.google.gson.JsonParser;
-import dlsms.core.seat.Picture;
-import dlsms.feature.seats.MadeUpPictures;
+import dlsms.core.model.Picture;
+import dlsms.feature.seats.SyntheticPictures;
 import dlsms.tier.Tier;
 import dlsms.wire.v1.GetPictureFileRequest;
 import dlsms.wire.v1.PictureServiceGrpc;
@@ -91,7 +91,7 @@ class PicturesIT {
             RealNode node = restored.node(0);
             succeeds("restore", backup.toString(), "--data", node.data().toString(), "--id", node.id());
             assertThat(succeeds("verify", "--data", node.data().toString())).containsPattern("pictures\\W+350");
-            restored.started();
+            restored.startAll();
             assertHasAll(node);
         }
     }
@@ -133,12 +133,12 @@ class PicturesIT {
     }
 
     private void upload(RealCluster cluster, String owner) {
-        String answer = post(cluster, owner + "/picture", MadeUpPictures.upload(file(hashes.size())));
+        String answer = post(cluster, owner + "/picture", SyntheticPictures.upload(file(hashes.size())));
         hashes.add(JsonParser.parseString(answer).getAsJsonObject().get("hash").getAsString());
     }
 
     private static byte[] file(int number) {
-        return MadeUpPictures.ofSize(Picture.FILE_BYTES_MAX, number);
+        return SyntheticPictures.ofSize(Picture.FILE_BYTES_MAX, number);
     }
 
     private String post(RealCluster cluster, String path, String body) {

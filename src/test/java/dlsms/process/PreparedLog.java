@@ -2,11 +2,11 @@ package dlsms.process;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Micros;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.engine.raft.HardState;
@@ -33,11 +33,11 @@ final class PreparedLog {
     PreparedLog() {
         byte[] secret = new byte[32];
         new SecureRandom().nextBytes(secret);
-        add(Actor.SYSTEM, new SeatCommand.InitializeCluster(new Cluster("00000000000000aa", secret)));
-        add(Actor.SYSTEM, new SeatCommand.RaiseLevel(Level.NEWEST, entries.size()));
+        add(Actor.SYSTEM, new LibraryCommand.InitializeCluster(new Cluster("00000000000000aa", secret)));
+        add(Actor.SYSTEM, new LibraryCommand.RaiseLevel(Level.NEWEST, entries.size()));
     }
 
-    void add(Actor actor, SeatCommand command) {
+    void add(Actor actor, LibraryCommand command) {
         long chain = entries.isEmpty() ? 0 : entries.getLast().chain();
         byte[] bytes = CommandCodec.encode(new Request("", actor, command));
         entries.add(LogEntry.chained(
@@ -58,7 +58,7 @@ final class PreparedLog {
         for (RocksDatabase database : databases) {
             try (database) {
                 var log = new RocksLogStore(database);
-                log.found(new Membership(members));
+                log.storeFounders(new Membership(members));
                 log.append(Optional.of(new HardState(1, Optional.empty())), entries);
             }
         }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.cli.EmbeddedTool;
 import dlsms.servers.TcpRelay;
-import dlsms.servers.TcpRelay.Way;
+import dlsms.servers.TcpRelay.Direction;
 import dlsms.tier.Tier;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -59,7 +59,7 @@ class ProjectionIT {
     private static Stack stack;
     private static ReservationLoad load;
     private static SeatWatcher watcher;
-    private static Overdue overdue;
+    private static OverdueReservations overdue;
 
     @RegisterExtension
     static final SharedClusterSteps steps = new SharedClusterSteps(() -> stack.cluster());
@@ -69,14 +69,14 @@ class ProjectionIT {
      *
      * @param bytes the number of bytes that pass before the kill
      */
-    private record Point(String server, Way way, long bytes) {
+    private record Point(String server, Direction way, long bytes) {
         private static final int REQUEST_BITS = 15;
         private static final int ANSWER_BITS = 11;
 
         // Picks a point with a log-uniform offset, so the first bytes of a batch are hit as often as its many rows.
         static Point draw(Random random) {
-            var way = random.nextInt(3) == 0 ? Way.TO_CLIENT : Way.TO_SERVER;
-            int bits = 1 + random.nextInt(way == Way.TO_SERVER ? REQUEST_BITS : ANSWER_BITS);
+            var way = random.nextInt(3) == 0 ? Direction.TO_CLIENT : Direction.TO_SERVER;
+            int bits = 1 + random.nextInt(way == Direction.TO_SERVER ? REQUEST_BITS : ANSWER_BITS);
             return new Point(random.nextInt(4) == 0 ? "Redis" : "PostgreSQL", way, random.nextInt(1 << bits));
         }
 
@@ -92,7 +92,7 @@ class ProjectionIT {
         load = ReservationLoad.start(stack.cluster(), 4);
         watcher = SeatWatcher.start(load, SEED);
         load.awaitMore(WRITES);
-        overdue = new Overdue(load); // its reservations fall due while the first tests kill leaders
+        overdue = new OverdueReservations(load); // its reservations fall due while the first tests kill leaders
     }
 
     @AfterAll
@@ -109,8 +109,8 @@ class ProjectionIT {
     @Order(1)
     void noSeatListIsStaleIfTheLeaderDiesBetweenCommitAndInvalidation() {
         stack.awaitProgress();
-        load.hurry();
-        stack.toRedis().hold(Way.TO_SERVER);
+        load.speedUp();
+        stack.toRedis().hold(Direction.TO_SERVER);
         stack.awaitProgress();
         killLeader();
     }
@@ -123,18 +123,18 @@ class ProjectionIT {
         try (var lock = postgres.connect();
                 var statement = lock.createStatement()) {
             statement.execute("SELECT pg_advisory_lock(1)");
-            postgres.change(HELD_COMMITS);
+            postgres.executeAsOwner(HELD_COMMITS);
             await("a commit waits")
                     .atMost(SOON)
-                    .until(() -> postgres.value(COMMITS_THAT_WAIT).isPresent());
-            stack.toPostgres().hold(Way.TO_CLIENT);
-            load.hurry();
-            long before = stack.position();
+                    .until(() -> postgres.queryValue(COMMITS_THAT_WAIT).isPresent());
+            stack.toPostgres().hold(Direction.TO_CLIENT);
+            load.speedUp();
+            long before = stack.projectedIndex();
             statement.execute("SELECT pg_advisory_unlock(1)");
             stack.awaitProgress(before);
         }
         killLeader();
-        postgres.change("DROP FUNCTION wait CASCADE");
+        postgres.executeAsOwner("DROP FUNCTION wait CASCADE");
     }
 
     @Test
@@ -143,7 +143,7 @@ class ProjectionIT {
         for (int i = 0; i < KILLS; i++) {
             var point = Point.draw(random);
             stack.awaitProgress();
-            load.hurry();
+            load.speedUp();
             point.relay()
                     .holdAfter(point.way(), point.bytes())
                     .copy()
@@ -159,7 +159,7 @@ class ProjectionIT {
         stack.toPostgres().release();
         stack.toRedis().release();
         load.untilNextWrite();
-        stack.cluster().launchMissing();
+        stack.cluster().launchStopped();
         assertCorrect();
     }
 
@@ -195,7 +195,7 @@ class ProjectionIT {
 
     private static void holdInMidTransaction() {
         stack.awaitProgress();
-        assertThat(stack.toPostgres().holdAfter(Way.TO_SERVER, random.nextInt(TRANSACTION_BYTES)))
+        assertThat(stack.toPostgres().holdAfter(Direction.TO_SERVER, random.nextInt(TRANSACTION_BYTES)))
                 .succeedsWithin(SOON);
     }
 
@@ -253,9 +253,9 @@ class ProjectionIT {
         stack.toRedis().delay(Duration.ofMillis(100));
         assertProgress();
         stack.toRedis().delay(Duration.ZERO);
-        redis.limit(1);
+        redis.setMemoryLimit(1);
         assertProgress();
-        redis.limit(0);
+        redis.setMemoryLimit(0);
     }
 
     @Test
@@ -271,7 +271,7 @@ class ProjectionIT {
     }
 
     private static void awaitRedisInUse() {
-        await("Redis has keys").until(() -> stack.redis().keys() > 0);
+        await("Redis has keys").until(() -> stack.redis().keyCount() > 0);
     }
 
     /** Checks that reads and writes continue, and that the writes reach PostgreSQL. */
@@ -290,7 +290,7 @@ class ProjectionIT {
         stack.cutReplication();
         load.awaitMore(WRITES);
         long lost = stack.awaitProjected();
-        assertThat(stack.standbyPosition()).isLessThan(lost);
+        assertThat(stack.standbyProjectedIndex()).isLessThan(lost);
         stack.failOver();
         load.awaitMore(WRITES);
         stack.awaitProjected();
@@ -301,7 +301,7 @@ class ProjectionIT {
     @Order(13)
     void postgresFinallyMatchesEachNodesDiskAndHasEveryAcknowledgedWriteOnce() {
         stopLoad();
-        load.assertEachIsThereOnce();
+        load.assertEachWriteAppliedOnce();
         stack.awaitProjected();
         for (RealNode node : stack.cluster().nodes()) {
             var address = node.host() + ":" + node.grpcPort();
@@ -310,7 +310,7 @@ class ProjectionIT {
             assertThat(found.exitCode()).as(found.output()).isZero();
             assertThat(found.output()).contains("the same at index ");
         }
-        Mirror.assertSame(stack);
+        StateDump.assertSame(stack);
     }
 
     /** Checks that PostgreSQL matches the leader, and that no client has had a wrong answer or a stale seat list. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.server.EmbeddedCluster;
-import dlsms.server.NodeOption;
+import dlsms.server.config.NodeOption;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,11 +22,11 @@ class PythonClientIT {
     @TempDir
     Path data;
 
-    private PythonWalk client;
+    private PythonClientRunner client;
 
     @BeforeEach
     void makeStubs() {
-        var prepared = PythonWalk.prepare(stubs);
+        var prepared = PythonClientRunner.prepare(stubs);
         assumeTrue(prepared.isPresent(), "no grpc for Python here");
         client = prepared.orElseThrow();
     }
@@ -46,7 +46,7 @@ class PythonClientIT {
             var addresses = cluster.members().stream()
                     .map(node -> "127.0.0.1:" + node.grpcPort())
                     .collect(Collectors.joining(","));
-            var result = client.walk(addresses, cluster.operatorToken(), sendsToken);
+            var result = client.run(addresses, cluster.operatorToken(), sendsToken);
             assertThat(result.exitCode()).as(result.output()).isZero();
             assertThat(result.output()).contains("every step as expected");
         }

@@ -26,8 +26,8 @@ class PythonStubsTest {
         List<String> files = new ArrayList<>(files("dlsms/v1"));
         assertThat(files).hasSizeGreaterThan(10);
         files.addAll(files("google/api"));
-        assumeTrue(PythonWalk.makeStubs(original, List.of("library.proto", "raft.proto"))
-                && PythonWalk.makeStubs(v1, files));
+        assumeTrue(PythonClientRunner.makeStubs(original, List.of("library.proto", "raft.proto"))
+                && PythonClientRunner.makeStubs(v1, files));
 
         var program = new StringBuilder("import sys\nsys.path[:0] = sys.argv[1:]\n");
         program.append("import library_pb2, library_pb2_grpc, raft_pb2_grpc\n");
@@ -36,7 +36,8 @@ class PythonStubsTest {
             program.append("import ").append(name).append("_pb2_grpc\n");
         }
         program.append("print(library_pb2.Seat(id=3).id, dlsms.v1.seats_pb2.Seat(id=4).id)");
-        var result = Tool.run(PythonWalk.PYTHON, List.of("-c", program.toString(), original.toString(), v1.toString()));
+        var result = Tool.run(
+                PythonClientRunner.PYTHON, List.of("-c", program.toString(), original.toString(), v1.toString()));
         assertThat(result.output()).contains("3 4");
         assertThat(result.exitCode()).isZero();
     }

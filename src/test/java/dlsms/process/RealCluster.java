@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
  * shutdown. Not thread-safe, but the clients that it returns are.
  */
 public final class RealCluster implements AutoCloseable {
-    private static final Duration AGREES_WITHIN = Duration.ofSeconds(60);
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Path folder;
     private final List<String> options;
@@ -47,11 +47,11 @@ public final class RealCluster implements AutoCloseable {
 
     /** Starts {@code size} nodes named n1, n2, … with {@code options} and waits until all serve. */
     public static RealCluster start(String name, int size, List<String> options) {
-        return prepare(name, size, options).started();
+        return prepare(name, size, options).startAll();
     }
 
     /** Starts all nodes and waits until they serve. Closes the cluster on failure. */
-    public RealCluster started() {
+    public RealCluster startAll() {
         try {
             nodes.forEach(RealNode::launch);
             nodes.forEach(RealNode::awaitReady);
@@ -68,7 +68,7 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /** Starts the stopped nodes and waits until they serve. */
-    void launchMissing() {
+    void launchStopped() {
         if (isShuttingDown) {
             throw new IllegalStateException("the JVM is shutting down, and nothing would stop new nodes");
         }
@@ -80,7 +80,7 @@ public final class RealCluster implements AutoCloseable {
     /** Creates a cluster like {@link #start}, without starting its nodes. */
     public static RealCluster prepare(String name, int size, List<String> options) {
         var folder = newFolder(name);
-        return prepare(folder, Collections.nCopies(size, NodePlace.onLoopback(folder)), options);
+        return prepare(folder, Collections.nCopies(size, NodeEnvironment.onLoopback(folder)), options);
     }
 
     /**
@@ -88,7 +88,7 @@ public final class RealCluster implements AutoCloseable {
      *
      * @param folder the folder that is reported if a test fails
      */
-    public static RealCluster prepare(Path folder, List<NodePlace> places, List<String> options) {
+    public static RealCluster prepare(Path folder, List<NodeEnvironment> places, List<String> options) {
         var plans = IntStream.range(0, places.size())
                 .mapToObj(i -> plan("n" + (i + 1), places.get(i)))
                 .toList();
@@ -108,7 +108,7 @@ public final class RealCluster implements AutoCloseable {
         return new RealCluster(folder, sampleData ? List.of("--sample-data") : List.of(), nodes);
     }
 
-    private static RealNode.NodePlan plan(String id, NodePlace place) {
+    private static RealNode.NodePlan plan(String id, NodeEnvironment place) {
         var ports = FreePorts.take(3);
         return new RealNode.NodePlan(
                 id, place, new RealNode.Ports(ports.get(0), ports.get(1), ports.get(2)), List.of());
@@ -123,14 +123,14 @@ public final class RealCluster implements AutoCloseable {
      * Stops a node and deletes its data. Returns it unstarted and configured with the current peers, because all its
      * original peers may have been replaced.
      */
-    public synchronized RealNode empty(RealNode old) {
+    public synchronized RealNode wipe(RealNode old) {
         var emptied = replace(old, old.plan());
-        removeBelow(emptied.data());
+        deleteContents(emptied.data());
         return emptied;
     }
 
     /** Switches a stopped node to the version in another checkout, keeping its data. Does not start the node. */
-    public synchronized RealNode exchange(RealNode old, Path home) {
+    public synchronized RealNode switchVersion(RealNode old, Path home) {
         var other = new RealNode(old.plan().from(home));
         nodes.set(nodes.indexOf(old), other);
         return other;
@@ -169,7 +169,7 @@ public final class RealCluster implements AutoCloseable {
     /** Returns a cached operator client for the node. The cluster closes the client. */
     public synchronized NodeClient operator(RealNode node) {
         return operators.computeIfAbsent(
-                node.id(), id -> keep(NodeClient.of(node.host(), node.grpcPort(), Optional.of(operatorToken()))));
+                node.id(), id -> track(NodeClient.of(node.host(), node.grpcPort(), Optional.of(operatorToken()))));
     }
 
     /** Returns an operator client for each node. */
@@ -179,10 +179,10 @@ public final class RealCluster implements AutoCloseable {
 
     /** Returns a client that sends the given token, if any. The cluster closes the client. */
     public synchronized NodeClient client(RealNode node, Optional<String> token) {
-        return keep(NodeClient.of(node.host(), node.grpcPort(), token));
+        return track(NodeClient.of(node.host(), node.grpcPort(), token));
     }
 
-    private NodeClient keep(NodeClient client) {
+    private NodeClient track(NodeClient client) {
         clients.add(client);
         return client;
     }
@@ -190,7 +190,7 @@ public final class RealCluster implements AutoCloseable {
     /** Returns an operator token that a node has written. It is valid on all nodes. */
     public String operatorToken() {
         return await("an operator's token")
-                .atMost(AGREES_WITHIN)
+                .atMost(AGREEMENT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(
                         () -> nodes.stream()
@@ -216,8 +216,8 @@ public final class RealCluster implements AutoCloseable {
     public RealNode awaitLeader() {
         var running = running();
         return await("all agree on a leader")
-                .atMost(AGREES_WITHIN)
-                .pollInterval(POLL)
+                .atMost(AGREEMENT_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
                 .until(() -> agreedLeader(running), Optional::isPresent)
                 .orElseThrow();
     }
@@ -228,7 +228,7 @@ public final class RealCluster implements AutoCloseable {
 
     // Returns the leader that all running nodes name. It must be running, as followers briefly name a dead leader.
     private Optional<RealNode> agreedLeader(List<RealNode> running) {
-        var leaders = views(running).stream()
+        var leaders = statuses(running).stream()
                 .map(view -> view.map(GetStatusResponse::getLeaderId).orElse(""))
                 .collect(Collectors.toSet());
         return running.stream()
@@ -236,13 +236,13 @@ public final class RealCluster implements AutoCloseable {
                 .findFirst();
     }
 
-    private List<Optional<GetStatusResponse>> views(List<RealNode> running) {
+    private List<Optional<GetStatusResponse>> statuses(List<RealNode> running) {
         return running.stream()
-                .map(node -> view(operator(node), NodeClient::status))
+                .map(node -> tryStatus(operator(node), NodeClient::status))
                 .toList();
     }
 
-    private static Optional<GetStatusResponse> view(
+    private static Optional<GetStatusResponse> tryStatus(
             NodeClient operator, Function<NodeClient, GetStatusResponse> question) {
         try {
             operator.reconnect();
@@ -260,8 +260,8 @@ public final class RealCluster implements AutoCloseable {
         var running = running();
         awaitLeader();
         return await("all have applied the same log")
-                .atMost(AGREES_WITHIN)
-                .pollInterval(POLL)
+                .atMost(AGREEMENT_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
                 .until(() -> sameState(running), Optional::isPresent)
                 .orElseThrow();
     }
@@ -269,18 +269,18 @@ public final class RealCluster implements AutoCloseable {
     // Compares the state hashes only once the applied indexes match, because hashing a large state is slow. A new entry
     // may arrive between the two steps.
     private Optional<List<GetStatusResponse>> sameState(List<RealNode> running) {
-        if (!haveAppliedTheSame(views(running))) {
+        if (!haveSameLog(statuses(running))) {
             return Optional.empty();
         }
         var hashed = running.stream()
-                .map(node -> view(operator(node), NodeClient::statusWithStateHash))
+                .map(node -> tryStatus(operator(node), NodeClient::statusWithStateHash))
                 .toList();
-        return haveAppliedTheSame(hashed)
+        return haveSameLog(hashed)
                 ? Optional.of(hashed.stream().map(Optional::orElseThrow).toList())
                 : Optional.empty();
     }
 
-    private static boolean haveAppliedTheSame(List<Optional<GetStatusResponse>> views) {
+    private static boolean haveSameLog(List<Optional<GetStatusResponse>> views) {
         return views.stream()
                         .allMatch(view -> view.map(v -> v.getAppliedIndex() == v.getLastIndex())
                                 .orElse(false))
@@ -315,7 +315,7 @@ public final class RealCluster implements AutoCloseable {
         clients.forEach(NodeClient::close);
         clients.clear();
         killAll();
-        nodes.forEach(node -> removeBelow(node.data()));
+        nodes.forEach(node -> deleteContents(node.data()));
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
@@ -324,7 +324,7 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /** Deletes the contents of a folder. The folder itself stays, because it may be a mount point. */
-    public static void removeBelow(Path folder) {
+    public static void deleteContents(Path folder) {
         if (!Files.exists(folder)) {
             return;
         }

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 
 /** A node process started by {@code bin/dlsms-node}. Only the accessors are thread-safe. */
 public final class RealNode {
-    private static final Duration STARTS_WITHIN = Duration.ofSeconds(180);
-    private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(180);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Pattern HTTP_PORT = Pattern.compile("^READY .* http=\\S+:([0-9]+) ");
 
-    private static final Set<String> ABOUT_THE_JVM =
+    private static final Set<String> JVM_VARIABLES =
             Set.of("DLSMS_JAVA_HOME", "DLSMS_JAVA_OPTS", "DLSMS_HEAP", "DLSMS_COLLECTOR");
 
     private final NodePlan plan;
@@ -36,7 +36,7 @@ public final class RealNode {
      *
      * @param command the command line, without the prefix of the place
      */
-    public record NodePlan(String id, NodePlace place, Ports ports, List<String> command) {
+    public record NodePlan(String id, NodeEnvironment place, Ports ports, List<String> command) {
         Path folder() {
             return place.folder().resolve(id);
         }
@@ -151,7 +151,7 @@ public final class RealNode {
                     .redirectOutput(out().toFile())
                     .redirectError(ProcessBuilder.Redirect.appendTo(err().toFile()));
             // Don't inherit node options from the developer's environment.
-            builder.environment().keySet().removeIf(RealNode::setsAnOption);
+            builder.environment().keySet().removeIf(RealNode::isNodeOption);
             builder.environment().putAll(plan.place().environment());
             process = Optional.of(builder.start());
         } catch (IOException e) {
@@ -159,14 +159,14 @@ public final class RealNode {
         }
     }
 
-    private static boolean setsAnOption(String variable) {
-        return variable.startsWith("DLSMS_") && !ABOUT_THE_JVM.contains(variable);
+    private static boolean isNodeOption(String variable) {
+        return variable.startsWith("DLSMS_") && !JVM_VARIABLES.contains(variable);
     }
 
     /** Waits until the node prints READY. Fails immediately if the process exits. */
     public void awaitReady() {
         await(id() + " says READY")
-                .atMost(STARTS_WITHIN)
+                .atMost(STARTUP_TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> {
                     if (!isRunning()) {
@@ -190,7 +190,7 @@ public final class RealNode {
         process.ifPresent(running -> {
             running.descendants().forEach(ProcessHandle::destroyForcibly);
             running.destroyForcibly();
-            awaitEnd(running, ENDS_WITHIN);
+            awaitEnd(running, EXIT_TIMEOUT);
         });
     }
 
@@ -198,13 +198,13 @@ public final class RealNode {
     public int terminate() {
         var running = process.orElseThrow(() -> new IllegalStateException(id() + " was never started"));
         running.destroy();
-        return awaitEnd(running, ENDS_WITHIN);
+        return awaitEnd(running, EXIT_TIMEOUT);
     }
 
     /** Waits for the node to exit by itself and returns its exit code. The node may still be starting. */
     public int awaitExit() {
         var started = process.orElseThrow(() -> new IllegalStateException(id() + " was never started"));
-        return awaitEnd(started, STARTS_WITHIN);
+        return awaitEnd(started, STARTUP_TIMEOUT);
     }
 
     /** @param name the signal name as in kill(1), without a dash */

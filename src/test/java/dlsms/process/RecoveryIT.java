@@ -43,7 +43,7 @@ class RecoveryIT {
     @BeforeAll
     static void start() {
         folder = RealCluster.newFolder("Recovery");
-        cluster = onNewPorts(3).started();
+        cluster = onNewPorts(3).startAll();
     }
 
     @AfterAll
@@ -54,7 +54,8 @@ class RecoveryIT {
 
     /** Creates nodes that use the data folders of the previous nodes but new ports. */
     private static RealCluster onNewPorts(int size) {
-        prepared.add(RealCluster.prepare(folder, Collections.nCopies(size, NodePlace.onLoopback(folder)), OPTIONS));
+        prepared.add(
+                RealCluster.prepare(folder, Collections.nCopies(size, NodeEnvironment.onLoopback(folder)), OPTIONS));
         return prepared.getLast();
     }
 
@@ -64,12 +65,12 @@ class RecoveryIT {
         String answer =
                 cluster.operator(cluster.node(0)).submit("before the move").getResult();
         var agreed = AgreedLog.of(cluster);
-        agreed.assertHolds("before the move", answer);
+        agreed.assertContains("before the move", answer);
         cluster.nodes().forEach(RealNode::kill);
 
-        cluster = onNewPorts(3).started();
+        cluster = onNewPorts(3).startAll();
         cluster.operator(cluster.node(1)).submit("after the move");
-        AgreedLog.of(cluster).assertGoesOnFrom(agreed);
+        AgreedLog.of(cluster).assertExtends(agreed);
         awaitAddresses(cluster, cluster.nodes());
     }
 
@@ -126,7 +127,7 @@ class RecoveryIT {
     void twoOfFiveNodesRecoverAndReturningOldNodesDoNotDisruptThem() throws IOException {
         cluster.nodes().forEach(RealNode::kill);
         folder = RealCluster.newFolder("Recovery");
-        cluster = onNewPorts(5).started();
+        cluster = onNewPorts(5).startAll();
         assertRecoversWithout(3);
     }
 
@@ -138,7 +139,7 @@ class RecoveryIT {
                 .toList();
         var left = cluster.nodes().stream().filter(node -> !dead.contains(node)).toList();
         String answer = cluster.operator(leader).submit("before the fire").getResult();
-        AgreedLog.of(cluster).assertHolds("before the fire", answer);
+        AgreedLog.of(cluster).assertContains("before the fire", answer);
         assertThat(refused(left.getFirst(), "n1=1.1")).as("while it runs").isEqualTo(4);
         cluster.nodes().forEach(RealNode::kill);
 

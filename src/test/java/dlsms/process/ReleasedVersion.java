@@ -1,6 +1,6 @@
 package dlsms.process;
 
-import dlsms.server.ExitCode;
+import dlsms.server.exit.ExitCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +25,12 @@ public enum ReleasedVersion {
     public final int level;
 
     /** The exit code of this version's nodes when they find data of a higher level. */
-    final ExitCode tooOld;
+    final ExitCode tooOldExitCode;
 
     ReleasedVersion(String commit, int level, ExitCode tooOld) {
         this.commit = commit;
         this.level = level;
-        this.tooOld = tooOld;
+        this.tooOldExitCode = tooOld;
     }
 
     /** Returns the built checkout of this version. Skips the calling test if this clone lacks the commit. */

@@ -20,30 +20,30 @@ import java.util.stream.IntStream;
  */
 public final class ReservationLoad implements AutoCloseable {
     private static final int SEATS = 50;
-    private static final Duration PROGRESS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration LAST_ANSWERS_WITHIN = Duration.ofSeconds(40);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(40);
     private static final Duration FAST_PAUSE_MAX = Duration.ofMillis(20);
     private static final Duration SLOW_PAUSE_MAX = Duration.ofMillis(400);
-    private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration STAYS_FAST = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration FAST_PERIOD = Duration.ofSeconds(1);
 
     private final List<LoadClient> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
-    private final List<NodeClient> called;
+    private final List<NodeClient> endpoints;
     private final List<NodeClient> nodes;
     private final Ledger ledger = new Ledger();
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicReference<Mark> mark =
             new AtomicReference<>(new Mark(Long.MAX_VALUE, new CompletableFuture<>()));
     private volatile boolean stopping;
-    private volatile long givesUpAt = Long.MAX_VALUE;
+    private volatile long giveUpNanos = Long.MAX_VALUE;
     private volatile long fastUntil = System.nanoTime();
 
     /** A future for the nanoseconds until the first write that is sent after {@code since} is acknowledged. */
     private record Mark(long since, CompletableFuture<Long> nanos) {}
 
     private ReservationLoad(List<NodeClient> called, List<NodeClient> nodes) {
-        this.called = called;
+        this.endpoints = called;
         this.nodes = nodes;
     }
 
@@ -70,7 +70,7 @@ public final class ReservationLoad implements AutoCloseable {
 
     /** Continues a stopped load. Later checks include its earlier writes. */
     void resume() {
-        givesUpAt = Long.MAX_VALUE;
+        giveUpNanos = Long.MAX_VALUE;
         stopping = false;
         threads.clear();
         clients.forEach(client ->
@@ -78,7 +78,7 @@ public final class ReservationLoad implements AutoCloseable {
     }
 
     RetryingCaller caller(Random random) {
-        return new RetryingCaller(called, random, () -> System.nanoTime() - givesUpAt > 0);
+        return new RetryingCaller(endpoints, random, () -> System.nanoTime() - giveUpNanos > 0);
     }
 
     Ledger ledger() {
@@ -86,8 +86,8 @@ public final class ReservationLoad implements AutoCloseable {
     }
 
     /** Speeds up the load for a short time. */
-    void hurry() {
-        fastUntil = System.nanoTime() + STAYS_FAST.toNanos();
+    void speedUp() {
+        fastUntil = System.nanoTime() + FAST_PERIOD.toNanos();
     }
 
     /** Lets a client wait before its next request. */
@@ -116,7 +116,7 @@ public final class ReservationLoad implements AutoCloseable {
 
     /** Waits until {@code count} writes have been acknowledged in total. */
     public void awaitAcknowledged(long count) {
-        awaitInHurry(count + " acknowledged writes", () -> acknowledged() >= count);
+        awaitAtFullSpeed(count + " acknowledged writes", () -> acknowledged() >= count);
     }
 
     /** Waits until {@code count} more writes have been acknowledged. */
@@ -131,22 +131,22 @@ public final class ReservationLoad implements AutoCloseable {
     public Duration untilNextWrite() {
         var next = new Mark(System.nanoTime(), new CompletableFuture<>());
         mark.set(next);
-        awaitInHurry("a write succeeds", () -> next.nanos().isDone());
+        awaitAtFullSpeed("a write succeeds", () -> next.nanos().isDone());
         fastUntil = System.nanoTime();
         return Duration.ofNanos(next.nanos().join());
     }
 
-    private void awaitInHurry(String what, BooleanSupplier isReached) {
-        hurry();
-        await(what).atMost(PROGRESS_WITHIN).pollInterval(POLL).until(() -> {
-            hurry();
+    private void awaitAtFullSpeed(String what, BooleanSupplier isReached) {
+        speedUp();
+        await(what).atMost(PROGRESS_TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> {
+            speedUp();
             return isReached.getAsBoolean();
         });
     }
 
     /** Stops the load after each client has finished its current request. */
     public void stop() {
-        givesUpAt = System.nanoTime() + LAST_ANSWERS_WITHIN.toNanos();
+        giveUpNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         stopping = true;
         for (var thread : threads) {
             try {
@@ -159,10 +159,10 @@ public final class ReservationLoad implements AutoCloseable {
     }
 
     /** Asserts that each node holds every acknowledged write once and no overlaps. Call it after {@link #stop}. */
-    public void assertEachIsThereOnce() {
+    public void assertEachWriteAppliedOnce() {
         nodes.forEach(node -> {
             node.reconnect();
-            ledger.assertHeldBy(node.within(Duration.ofSeconds(30)));
+            ledger.assertHeldBy(node.withTimeout(Duration.ofSeconds(30)));
         });
     }
 

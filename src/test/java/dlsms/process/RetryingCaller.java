@@ -14,12 +14,12 @@ import java.util.random.RandomGenerator;
 
 /** Sends a request to any node and retries it on other nodes until it gets an answer. Not thread-safe. */
 final class RetryingCaller {
-    private static final Duration EACH_CALL = Duration.ofSeconds(3);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     // The maximum backoff. Without a backoff, retrying clients would take the CPU from starting nodes.
-    private static final Duration PAUSE_MAX = Duration.ofMillis(100);
+    private static final Duration BACKOFF_MAX = Duration.ofMillis(100);
     // The statuses that cause a retry. gRPC reports UNKNOWN if a connection breaks during a call.
-    private static final Set<Status.Code> NO_ANSWER = EnumSet.of(
+    private static final Set<Status.Code> RETRYABLE_CODES = EnumSet.of(
             Status.Code.UNAVAILABLE,
             Status.Code.DEADLINE_EXCEEDED,
             Status.Code.RESOURCE_EXHAUSTED,
@@ -28,40 +28,41 @@ final class RetryingCaller {
 
     private final List<NodeClient> nodes;
     private final RandomGenerator random;
-    private final BooleanSupplier givesUp;
-    private long begun;
+    private final BooleanSupplier shouldGiveUp;
+    private long lastAttemptNanos;
     private long retries;
 
     RetryingCaller(List<NodeClient> nodes, RandomGenerator random, BooleanSupplier givesUp) {
-        this.nodes = nodes.stream().map(node -> node.within(EACH_CALL)).toList();
+        this.nodes =
+                nodes.stream().map(node -> node.withTimeout(ATTEMPT_TIMEOUT)).toList();
         this.random = random;
-        this.givesUp = givesUp;
+        this.shouldGiveUp = givesUp;
     }
 
     /** Returns the answer, or empty if the caller gave up. Throws if the answer is an error. */
     <T> Optional<T> call(Function<NodeClient, T> request) {
-        long pauseNanos = FIRST_PAUSE.toNanos();
-        while (!givesUp.getAsBoolean()) {
+        long pauseNanos = INITIAL_BACKOFF.toNanos();
+        while (!shouldGiveUp.getAsBoolean()) {
             var node = nodes.get(random.nextInt(nodes.size()));
-            begun = System.nanoTime();
+            lastAttemptNanos = System.nanoTime();
             try {
                 return Optional.of(request.apply(node));
             } catch (StatusRuntimeException e) {
-                if (!NO_ANSWER.contains(e.getStatus().getCode())) {
+                if (!RETRYABLE_CODES.contains(e.getStatus().getCode())) {
                     throw e;
                 }
                 retries += 1;
                 node.reconnect();
                 LockSupport.parkNanos(pauseNanos);
-                pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX.toNanos());
+                pauseNanos = Math.min(2 * pauseNanos, BACKOFF_MAX.toNanos());
             }
         }
         return Optional.empty();
     }
 
     /** Returns the {@link System#nanoTime} at which the last attempt started. */
-    long begun() {
-        return begun;
+    long lastAttemptNanos() {
+        return lastAttemptNanos;
     }
 
     long retries() {

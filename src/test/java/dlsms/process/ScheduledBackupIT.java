@@ -3,7 +3,7 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dlsms.server.DataTools;
+import dlsms.server.tools.DataTools;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -38,7 +38,7 @@ final class SeatWatcher implements AutoCloseable {
     private static final int OWN_SEATS = 5;
 
     /** How long to sleep after a change so that the branch is looked up in Redis again. */
-    private static final Duration REST = Duration.ofMillis(70);
+    private static final Duration IDLE_DELAY = Duration.ofMillis(70);
 
     private final ReservationLoad load;
     private final RetryingCaller caller;
@@ -47,7 +47,7 @@ final class SeatWatcher implements AutoCloseable {
     private final List<Integer> ownSeats = new ArrayList<>();
     private final List<Window> windows;
     private final Thread thread = Thread.ofPlatform().name("seat-watcher").unstarted(this::run);
-    private volatile boolean over;
+    private volatile boolean stopped;
     private volatile long reads;
     private int requests;
 
@@ -57,10 +57,10 @@ final class SeatWatcher implements AutoCloseable {
     /**
      * A seat that no other client requests.
      *
-     * @param asked the time range of the query
-     * @param taken the time range of the reservation
+     * @param queried the time range of the query
+     * @param reserved the time range of the reservation
      */
-    private record WatchedSeat(int seat, Window asked, Window taken) {}
+    private record WatchedSeat(int seat, Window queried, Window reserved) {}
 
     private SeatWatcher(ReservationLoad load, Random random) {
         this.load = load;
@@ -82,18 +82,18 @@ final class SeatWatcher implements AutoCloseable {
     }
 
     private static Window window(LocalDateTime start, LocalDateTime end) {
-        return new Window(SlotPool.text(start), SlotPool.text(end));
+        return new Window(SlotPool.format(start), SlotPool.format(end));
     }
 
     private void run() {
         for (int i = 0; i < OWN_SEATS; i++) {
             addSeat().ifPresent(ownSeats::add);
         }
-        while (!over && !ownSeats.isEmpty()) {
+        while (!stopped && !ownSeats.isEmpty()) {
             try {
-                reserveAndCancel(place());
+                reserveAndCancel(pickSeat());
             } catch (StatusRuntimeException e) {
-                load.ledger().violation("the watcher's request " + requests + ": " + e.getMessage());
+                load.ledger().recordViolation("the watcher's request " + requests + ": " + e.getMessage());
             }
             load.pause(random);
         }
@@ -108,7 +108,7 @@ final class SeatWatcher implements AutoCloseable {
         return caller.call(node -> node.operator().addSeat(request).getSeat().getId());
     }
 
-    private WatchedSeat place() {
+    private WatchedSeat pickSeat() {
         int seat = random.nextBoolean()
                 ? ownSeats.get(random.nextInt(ownSeats.size()))
                 : FIRST_SEAT + random.nextInt(LAST_SEAT - FIRST_SEAT + 1);
@@ -128,7 +128,7 @@ final class SeatWatcher implements AutoCloseable {
         }
         expect(place, false);
         if (ownSeats.contains(place.seat())) {
-            LockSupport.parkNanos(REST.toNanos());
+            LockSupport.parkNanos(IDLE_DELAY.toNanos());
         }
         expect(place, false);
         expect(place, false);
@@ -139,8 +139,8 @@ final class SeatWatcher implements AutoCloseable {
         var request = CreateReservationRequest.newBuilder()
                 .setUserId(USER)
                 .setSeatId(place.seat())
-                .setStartTime(place.taken().start())
-                .setEndTime(place.taken().end())
+                .setStartTime(place.reserved().start())
+                .setEndTime(place.reserved().end())
                 .setRequestId(requestId())
                 .build();
         return caller.call(
@@ -154,7 +154,7 @@ final class SeatWatcher implements AutoCloseable {
                 .build();
         var cancelled = caller.call(
                 node -> node.reservations().cancelReservation(request).getReservation());
-        cancelled.ifPresent(load.ledger()::reserved);
+        cancelled.ifPresent(load.ledger()::recordReservation);
         return cancelled;
     }
 
@@ -162,15 +162,15 @@ final class SeatWatcher implements AutoCloseable {
     private void expect(WatchedSeat place, boolean available) {
         var request = GetSeatsRequest.newBuilder()
                 .setBranch(branch(place.seat()))
-                .setStartTime(place.asked().start())
-                .setEndTime(place.asked().end())
+                .setStartTime(place.queried().start())
+                .setEndTime(place.queried().end())
                 .build();
         caller.call(node -> node.seats().getSeats(request)).ifPresent(answer -> {
             reads += 1;
             if (!isAvailable(answer, place.seat()).equals(Optional.of(available))) {
                 load.ledger()
-                        .violation("seat " + place.seat() + " must " + (available ? "" : "not ") + "be free " + place
-                                + " but a node says " + isAvailable(answer, place.seat()));
+                        .recordViolation("seat " + place.seat() + " must " + (available ? "" : "not ") + "be free "
+                                + place + " but a node says " + isAvailable(answer, place.seat()));
             }
         });
     }
@@ -206,7 +206,7 @@ final class SeatWatcher implements AutoCloseable {
 
     /** Stops the watcher after its current step. */
     void stop() {
-        over = true;
+        stopped = true;
         try {
             thread.join();
         } catch (InterruptedException e) {

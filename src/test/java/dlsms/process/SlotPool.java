@@ -11,12 +11,12 @@ import java.util.stream.IntStream;
 
 /** Hands out unique one-hour seat slots, from the day after tomorrow for most of a year. Thread-safe. */
 public final class SlotPool {
-    private static final DateTimeFormatter TEXT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
     private static final int DAYS = 360;
 
     private final List<Integer> seats;
     private final List<String> hours;
-    private final AtomicLong given = new AtomicLong();
+    private final AtomicLong usedCount = new AtomicLong();
 
     /** A one-hour slot of a seat, with times in the format of the public API. */
     public record Hour(int seatId, String start, String end) {
@@ -36,13 +36,13 @@ public final class SlotPool {
         this.seats = List.copyOf(seats);
         var first = LocalDate.now(ZoneOffset.UTC).plusDays(2).atStartOfDay();
         this.hours = IntStream.rangeClosed(0, DAYS * 24)
-                .mapToObj(hour -> text(first.plusHours(hour)))
+                .mapToObj(hour -> format(first.plusHours(hour)))
                 .toList();
     }
 
     /** Formats a UTC time for the public API. */
-    static String text(LocalDateTime time) {
-        return TEXT.format(time);
+    static String format(LocalDateTime time) {
+        return TIME_FORMAT.format(time);
     }
 
     public long size() {
@@ -51,7 +51,7 @@ public final class SlotPool {
 
     /** Returns an unused slot, or fails if none is left. */
     public Hour next() {
-        long number = given.getAndIncrement();
+        long number = usedCount.getAndIncrement();
         if (number >= size()) {
             throw new IllegalStateException("all " + size() + " slots are taken: more seats are needed");
         }

@@ -29,9 +29,10 @@ class SmallHeapIT {
     @Test
     void exportsThatNobodyReadsCannotFillTheHeap() throws Exception {
         Path folder = RealCluster.newFolder("SmallHeapIT");
-        var place = new NodePlace("127.0.0.1", List.of(), new TreeMap<>(Map.of("DLSMS_HEAP", "128m")), folder, folder);
+        var place = new NodeEnvironment(
+                "127.0.0.1", List.of(), new TreeMap<>(Map.of("DLSMS_HEAP", "128m")), folder, folder);
         try (var cluster =
-                RealCluster.prepare(folder, List.of(place), List.of()).started()) {
+                RealCluster.prepare(folder, List.of(place), List.of()).startAll()) {
             int port = cluster.node(0).httpPort();
             String token = cluster.operatorToken();
             OpenResponse.post(port, token, "/v1/seats:import", "{\"file\":\"" + seats() + "\"}");

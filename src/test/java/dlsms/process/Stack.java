@@ -19,14 +19,14 @@ import java.util.Optional;
 
 /** Real nodes with their own PostgreSQL and Redis servers, each behind a TCP relay. Not thread-safe. */
 public final class Stack implements AutoCloseable {
-    private static final Duration PROJECTED_WITHIN = Duration.ofSeconds(120);
-    private static final Duration VERIFIES_WITHIN = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration PROJECTION_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** By default, a standby waits five seconds before it reconnects to a restarted primary. */
-    private static final String RECONNECT_SOON = "wal_retrieve_retry_interval=500ms";
+    private static final String FAST_RECONNECT_SETTING = "wal_retrieve_retry_interval=500ms";
 
-    private final Deque<Runnable> closing = new ArrayDeque<>();
+    private final Deque<Runnable> closeActions = new ArrayDeque<>();
     private final RealPostgres primary;
     private final TcpRelay toPostgres;
     private final RealRedis redis;
@@ -40,12 +40,12 @@ public final class Stack implements AutoCloseable {
 
     private Stack(String name, int size, boolean withStandby) {
         try {
-            this.primary = own(RealPostgres.start(name, RECONNECT_SOON), RealPostgres::close);
+            this.primary = own(RealPostgres.start(name, FAST_RECONNECT_SETTING), RealPostgres::close);
             this.postgres = primary;
             this.toPostgres = own(TcpRelay.to(primary.port()), TcpRelay::close);
             this.redis = own(RealRedis.start(name), RealRedis::close);
             this.toRedis = own(TcpRelay.to(redis.port()), TcpRelay::close);
-            this.standby = withStandby ? Optional.of(follow()) : Optional.empty();
+            this.standby = withStandby ? Optional.of(startStandby()) : Optional.empty();
             this.cluster = own(RealCluster.start(name, size, options()), RealCluster::close);
         } catch (RuntimeException e) {
             close();
@@ -53,16 +53,16 @@ public final class Stack implements AutoCloseable {
         }
     }
 
-    private interface Closing<T> {
+    private interface Closer<T> {
         void close(T part);
     }
 
-    private <T> T own(T part, Closing<T> how) {
-        closing.push(() -> how.close(part));
+    private <T> T own(T part, Closer<T> how) {
+        closeActions.push(() -> how.close(part));
         return part;
     }
 
-    private Standby follow() {
+    private Standby startStandby() {
         var replication = own(TcpRelay.to(primary.port()), TcpRelay::close);
         return new Standby(own(primary.standby(replication.port()), RealPostgres::close), replication);
     }
@@ -117,9 +117,9 @@ public final class Stack implements AutoCloseable {
         standby.orElseThrow().replication().cut();
     }
 
-    /** Like {@link #position}, for the standby. */
-    long standbyPosition() {
-        return position(standby.orElseThrow().postgres());
+    /** Like {@link #projectedIndex}, for the standby. */
+    long standbyProjectedIndex() {
+        return projectedIndex(standby.orElseThrow().postgres());
     }
 
     /** Kills PostgreSQL and promotes its standby. */
@@ -130,37 +130,37 @@ public final class Stack implements AutoCloseable {
     }
 
     /** Returns the log index up to which PostgreSQL is complete, or 0 if it is empty. */
-    public long position() {
-        return position(postgres);
+    public long projectedIndex() {
+        return projectedIndex(postgres);
     }
 
-    private static long position(RealPostgres postgres) {
-        return postgres.value("SELECT to_regclass('public.projection')")
-                .flatMap(there -> postgres.value("SELECT applied_index FROM projection"))
+    private static long projectedIndex(RealPostgres postgres) {
+        return postgres.queryValue("SELECT to_regclass('public.projection')")
+                .flatMap(there -> postgres.queryValue("SELECT applied_index FROM projection"))
                 .map(Long::parseLong)
                 .orElse(0L);
     }
 
     /** Waits until PostgreSQL has caught up with the nodes' current state, and returns the index it has reached. */
     public long awaitProjected() {
-        long wanted = applied();
+        long wanted = appliedIndex();
         return await("PostgreSQL has all up to " + wanted)
-                .atMost(PROJECTED_WITHIN)
-                .pollInterval(POLL)
-                .until(this::position, position -> position >= wanted);
+                .atMost(PROJECTION_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(this::projectedIndex, position -> position >= wanted);
     }
 
     /** Waits until the projection advances. Requires a running load. */
     void awaitProgress() {
-        awaitProgress(position());
+        awaitProgress(projectedIndex());
     }
 
     /** Waits until the projection is past the index {@code before}. */
     void awaitProgress(long before) {
         await("PostgreSQL gets more than " + before)
-                .atMost(PROJECTED_WITHIN)
-                .pollInterval(POLL)
-                .until(() -> position() > before);
+                .atMost(PROJECTION_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> projectedIndex() > before);
     }
 
     /** Each running node compares PostgreSQL with its own state; may be called under load. */
@@ -175,31 +175,33 @@ public final class Stack implements AutoCloseable {
 
     private void verify(RealNode node) {
         var report = await("PostgreSQL compared with " + node.id())
-                .atMost(PROJECTED_WITHIN)
-                .pollInterval(POLL)
+                .atMost(PROJECTION_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
                 .ignoreException(StatusRuntimeException.class)
-                .until(() -> verified(cluster.operator(node)), found -> true);
+                .until(() -> requestVerification(cluster.operator(node)), found -> true);
         assertThat(report.getDifferencesList())
                 .as("PostgreSQL and " + node.id() + " at " + report.getIndex())
                 .isEmpty();
         assertThat(report.getRows()).isPositive();
     }
 
-    private static VerifyProjectionResponse verified(NodeClient node) {
+    private static VerifyProjectionResponse requestVerification(NodeClient node) {
         node.reconnect();
-        return node.within(VERIFIES_WITHIN).operator().verifyProjection(VerifyProjectionRequest.getDefaultInstance());
+        return node.withTimeout(VERIFY_TIMEOUT)
+                .operator()
+                .verifyProjection(VerifyProjectionRequest.getDefaultInstance());
     }
 
     /** Returns the highest index that a running node has applied. */
-    public long applied() {
+    public long appliedIndex() {
         return cluster.nodes().stream()
                 .filter(RealNode::isRunning)
-                .mapToLong(node -> applied(cluster.operator(node)))
+                .mapToLong(node -> appliedIndex(cluster.operator(node)))
                 .max()
                 .orElse(0);
     }
 
-    private static long applied(NodeClient node) {
+    private static long appliedIndex(NodeClient node) {
         try {
             node.reconnect();
             return Optional.of(node.status())
@@ -212,8 +214,8 @@ public final class Stack implements AutoCloseable {
 
     @Override
     public void close() {
-        while (!closing.isEmpty()) {
-            closing.pop().run();
+        while (!closeActions.isEmpty()) {
+            closeActions.pop().run();
         }
     }
 }

@@ -125,7 +125,7 @@ class StartIT {
 
     /** @param before the words put before the node's command */
     private static void startAlone(String name, List<String> before, NodeCheck nodeCheck) throws IOException {
-        var place = NodePlace.onLoopback(RealCluster.newFolder(name));
+        var place = NodeEnvironment.onLoopback(RealCluster.newFolder(name));
         String data = place.folder().resolve("n1/data").toString();
         var command = new ArrayList<>(before);
         command.add(Path.of("bin/dlsms-node").toAbsolutePath().toString());

@@ -64,7 +64,7 @@ class SwitchingIT {
             assertThat(follow("The rehearsal")).contains("LibCal", spaces * 10 / 25 + " conflicts, 0 of them left out");
             assertReportsMatchFiles();
 
-            library.stayInUse();
+            library.simulateFurtherUse();
             library.writeTo(folder);
             assertThat(follow("The day of the switch")).contains(spaces + " not in the file, 0 problems: done");
             assertReportsMatchFiles();

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a command-line program and waits for it to exit. */
 public final class Tool {
-    private static final Duration ENDS_WITHIN = Duration.ofMinutes(10);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
     private Tool() {}
 
@@ -27,7 +27,7 @@ public final class Tool {
 
     /** @param variables environment variables added to those of this process */
     public static Result run(String program, List<String> arguments, Map<String, String> variables) {
-        return run(program, arguments, variables, ENDS_WITHIN);
+        return run(program, arguments, variables, DEFAULT_TIMEOUT);
     }
 
     /** @param limit the time after which the program is killed */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.cli.EmbeddedTool;
-import dlsms.core.seat.value.Level;
-import dlsms.server.ExitCode;
+import dlsms.core.model.value.Level;
+import dlsms.server.exit.ExitCode;
 import dlsms.servers.RealPostgres;
 import dlsms.tier.Tier;
 import dlsms.wire.library.GetStatusResponse;
@@ -74,8 +74,8 @@ class UpgradeIT {
     }
 
     private static void start(RealCluster cluster, Path released, ReleasedVersion version) {
-        cluster.nodes().forEach(node -> cluster.exchange(node, released));
-        cluster.started();
+        cluster.nodes().forEach(node -> cluster.switchVersion(node, released));
+        cluster.startAll();
         awaitLevel(cluster, version.level);
     }
 
@@ -89,7 +89,7 @@ class UpgradeIT {
             load.awaitAcknowledged(load.acknowledged() + 20);
             load.stop();
             assertSameStates(cluster);
-            load.assertEachIsThereOnce();
+            load.assertEachWriteAppliedOnce();
         }
     }
 
@@ -118,8 +118,8 @@ class UpgradeIT {
         var found = dlsms(cluster, "projection", "verify");
         assertThat(found.exitCode()).isZero();
         assertThat(found.output()).contains("the same at index ");
-        assertThat(postgres.value("SELECT epoch FROM projection.position")).contains("1");
-        assertThat(postgres.value("SELECT count(*) FROM projection.audit_log WHERE event = 'Gap'"))
+        assertThat(postgres.queryValue("SELECT epoch FROM projection.position")).contains("1");
+        assertThat(postgres.queryValue("SELECT count(*) FROM projection.audit_log WHERE event = 'Gap'"))
                 .contains("0");
     }
 
@@ -149,7 +149,7 @@ class UpgradeIT {
             }
             load.stop();
             assertSameStates(cluster); // four released nodes and one current node
-            load.assertEachIsThereOnce();
+            load.assertEachWriteAppliedOnce();
         }
         move(cluster, 4, released);
         assertSameStates(cluster);
@@ -158,7 +158,7 @@ class UpgradeIT {
     /** Restarts a node as the current version without its data. The log is compacted, so the node needs a snapshot. */
     private static void upgradeBySnapshot(RealCluster cluster, ReservationLoad load) {
         load.awaitAcknowledged(2 * LOG_ENTRIES_MAX); // the log keeps twice as many entries while a node is down
-        cluster.empty(cluster.node(1));
+        cluster.wipe(cluster.node(1));
         cluster.node(1).launch();
         cluster.node(1).awaitReady();
         await("a snapshot is installed")
@@ -193,10 +193,10 @@ class UpgradeIT {
         assertThat(dlsms(cluster, "accounts", "unused", "12").output()).contains("after 12 months", "about to end: 0");
         // A rollback is no longer possible: the released version refuses the data and leaves it unchanged.
         cluster.node(4).terminate();
-        var old = cluster.exchange(cluster.node(4), released);
+        var old = cluster.switchVersion(cluster.node(4), released);
         old.launch();
-        assertThat(old.awaitExit()).isEqualTo(version.tooOld.number());
-        cluster.exchange(old, TODAY).launch();
+        assertThat(old.awaitExit()).isEqualTo(version.tooOldExitCode.number());
+        cluster.switchVersion(old, TODAY).launch();
         cluster.node(4).awaitReady();
         assertSameStates(cluster);
     }
@@ -209,7 +209,7 @@ class UpgradeIT {
 
     private static void move(RealCluster cluster, int node, Path home) {
         assertThat(cluster.node(node).terminate()).isZero();
-        cluster.exchange(cluster.node(node), home).launch();
+        cluster.switchVersion(cluster.node(node), home).launch();
         cluster.node(node).awaitReady();
         cluster.awaitLeader();
     }

@@ -93,7 +93,7 @@ final class PropertyCampaign {
         return own.equals(name) || own.startsWith(name + ".");
     }
 
-    /** Converts a jqwik id to a name such as {@code SeatProperties.noSeatIsHeldTwice}. */
+    /** Converts a jqwik id to a name such as {@code LibraryProperties.noSeatIsHeldTwice}. */
     static String nameOf(String property) {
         return property.replaceAll(".*\\[class:(?:[^\\]]*\\.)?([^.\\]]+)\\]/\\[property:([^(\\]]+).*", "$1.$2");
     }

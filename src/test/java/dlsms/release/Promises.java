@@ -102,7 +102,7 @@ final class Promises {
         Method made = Class.forName("dlsms.cli.Main").getDeclaredMethod("commandLine");
         made.setAccessible(true);
         addCommand("command", (CommandLine) made.invoke(null));
-        Class<?> codes = Class.forName("dlsms.server.ExitCode");
+        Class<?> codes = Class.forName("dlsms.server.exit.ExitCode");
         for (Object code : codes.getEnumConstants()) {
             add("exit-codes", Stream.of(codes.getMethod("number").invoke(code) + ":" + code));
         }

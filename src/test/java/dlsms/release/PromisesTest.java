@@ -36,7 +36,7 @@ class PromisesTest {
         assertThat(missing).isEmpty();
     }
 
-    /** Reads the released interface, except for {@code addresses}, which {@code PlainRequestsTest} checks. */
+    /** Reads the released interface, except for {@code addresses}, which {@code RequestVariantsTest} checks. */
     private static SortedMap<String, SortedSet<String>> released() throws IOException {
         var released = new TreeMap<String, SortedSet<String>>();
         try (Stream<String> lines = Files.lines(RELEASED)) {

@@ -2,15 +2,15 @@ package dlsms.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.AccountAccess;
-import dlsms.core.seat.AccountHistory;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.state.Capacity;
-import dlsms.core.storage.SeatRecords;
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountHistory;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StateChange;
 import java.lang.reflect.Constructor;
 import java.util.Map;
@@ -43,7 +43,7 @@ class ReleasedRecordsTest {
                 .isEqualTo(5);
         assertThat(Seat.class.getMethod("distanceTo", Seat.class).getReturnType())
                 .isEqualTo(double.class);
-        assertThat(SeatRecords.class.getMethod("picture", String.class).isDefault())
+        assertThat(LibraryRecords.class.getMethod("picture", String.class).isDefault())
                 .isTrue();
     }
 

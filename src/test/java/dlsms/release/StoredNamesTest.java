@@ -3,37 +3,37 @@ package dlsms.release;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.AccountFlag;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.LimitPeriod;
-import dlsms.core.seat.LoanKey;
-import dlsms.core.seat.LoanNews;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.LocalName;
-import dlsms.core.seat.MessageChoices;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.Presence;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.SeatText;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Figure;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.QuotaPeriod;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Figure;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.StaffRole;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.Member;
 import dlsms.feature.seats.SeatTimes;
@@ -73,16 +73,16 @@ class StoredNamesTest {
             entry("figure", Figure.class),
             entry("key-state", LoanKey.State.class),
             entry("library-detail", LibraryDetail.class),
-            entry("limit-period", LimitPeriod.class),
+            entry("limit-period", QuotaPeriod.class),
             entry("loan-place-kind", LoanPlace.Kind.class),
-            entry("loan-step", LoanNews.Step.class),
-            entry("local-name", LocalName.class),
+            entry("loan-step", LoanUpdate.Step.class),
+            entry("local-name", PlaceNameField.class),
             entry("member-role", Member.Role.class),
             entry("message-channel", MessageChannel.class),
-            entry("message-group", MessageChoices.Group.class),
+            entry("message-group", MessagePreferences.Group.class),
             entry("notice-kind", PersonalNotice.Kind.class),
             entry("place-change", Allocation.PlaceChange.Kind.class),
-            entry("presence", Presence.class),
+            entry("presence", PresenceRequirement.class),
             entry("profile-field", ProfileField.class),
             entry("refusal", Refusal.class),
             entry("reservation-status", Reservation.Status.class),
@@ -93,12 +93,12 @@ class StoredNamesTest {
             entry("seat-text", SeatText.class),
             entry("shape-kind", PlanShape.Kind.class),
             entry("staff-role", StaffRole.class),
-            entry("when-reserved", SeatCommand.WhenReserved.class));
+            entry("when-reserved", LibraryCommand.WhenReserved.class));
 
     /** Enums that are stored by ordinal, so a new constant must go at the end. */
     private static final Map<String, Class<? extends Enum<?>>> BY_ORDINAL = Map.of(
             "cached-seat-status", Seats.Status.class,
-            "cached-taken-reason", SeatTimes.Why.class,
+            "cached-taken-reason", SeatTimes.Reason.class,
             "level", Level.class,
             "log-entry-kind", LogEntry.Kind.class,
             "proof", Proof.class);
@@ -114,7 +114,7 @@ class StoredNamesTest {
     @Test
     void allEnumsInCommandsEventsAndOutcomesArePinned() {
         var reached = new HashSet<Class<?>>();
-        Stream.of(SeatCommand.class, SeatEvent.class, Outcome.class).forEach(type -> reach(type, reached));
+        Stream.of(LibraryCommand.class, LibraryEvent.class, Outcome.class).forEach(type -> reach(type, reached));
         reached.removeIf(type -> !type.isEnum() || !type.getPackageName().startsWith("dlsms."));
         assertThat(reached).contains(LoanKey.State.class, Refusal.class);
         reached.removeAll(BY_NAME.values());

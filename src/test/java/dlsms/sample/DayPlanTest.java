@@ -2,7 +2,7 @@ package dlsms.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.sample.Visit.Fate;
+import dlsms.sample.Visit.Outcome;
 import dlsms.sample.Visit.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,7 @@ class DayPlanTest {
         assertThat(noon).isGreaterThan(PLACES.size() * 2L / 3);
         assertThat(seated(VISITS, at(MONDAY.plusDays(1), 21))).isLessThan(noon / 2);
         assertThat(seated(VISITS, at(MONDAY.plusDays(5), 13))).isBetween(noon / 3, noon * 3 / 4);
-        assertThat(VISITS.stream().filter(visit -> visit.fate() == Fate.NO_SHOW))
+        assertThat(VISITS.stream().filter(visit -> visit.outcome() == Outcome.NO_SHOW))
                 .hasSizeBetween(VISITS.size() / 25, VISITS.size() / 8);
     }
 
@@ -83,7 +83,7 @@ class DayPlanTest {
                                         .isOpen(LocalDateTime.ofInstant(time, DayPlan.ZONE)))))
                 .isEmpty();
         var bySeat = VISITS.stream()
-                .filter(Visit::comes)
+                .filter(Visit::showsUp)
                 .sorted(Comparator.comparing(Visit::start))
                 .collect(Collectors.groupingBy(visit -> visit.place().seat()));
         assertThat(bySeat.values())
@@ -95,8 +95,8 @@ class DayPlanTest {
 
     private static long seated(List<Visit> visits, Instant moment) {
         return visits.stream()
-                .filter(visit -> visit.comes()
-                        && !visit.decided().isAfter(moment)
+                .filter(visit -> visit.showsUp()
+                        && !visit.decidedAt().isAfter(moment)
                         && visit.end().isAfter(moment))
                 .count();
     }

@@ -79,10 +79,10 @@ class SampleLibraryTest {
         }
     }
 
-    private static LivingLibrary startAt(StudentAtPage alice, LocalTime time, int historyDays) {
-        Duration ahead = LivingLibrary.untilNext(alice.node, time);
+    private static SampleLibraryRunner startAt(StudentAtPage alice, LocalTime time, int historyDays) {
+        Duration ahead = SampleLibraryRunner.untilNext(alice.node, time);
         alice.advanceBrowserClock(ahead);
-        return new LivingLibrary(alice.node, historyDays, ahead);
+        return new SampleLibraryRunner(alice.node, historyDays, ahead);
     }
 
     private void lockersAreLentAndAnnounced() {
@@ -94,7 +94,7 @@ class SampleLibraryTest {
                 .contains("OPEN", "\"place_count\":24");
     }
 
-    private void peopleComeAndGetOffers(LivingLibrary library, Instant began) {
+    private void peopleComeAndGetOffers(SampleLibraryRunner library, Instant began) {
         boolean wasOffered = false;
         for (int step = 0; step < 8; step++) {
             library.liveFor(Duration.ofSeconds(10));

@@ -3,7 +3,9 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.feature.doctor.Finding;
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +29,7 @@ class CertificateChecksTest {
 
     @BeforeEach
     void issue() throws IOException {
-        Path keys = Authority.in(folder, START).issue("n1", List.of("10.0.0.1"), START);
+        Path keys = CertificateAuthority.openOrCreate(folder, START).issue("n1", List.of("10.0.0.1"), START);
         config = ServerConfig.read(
                 Map.of(NodeOption.ID, "n1", NodeOption.DATA, "target", NodeOption.TLS, keys.toString()), Map.of());
     }
@@ -54,12 +56,12 @@ class CertificateChecksTest {
 
     @Test
     void copiesOfAnExtendedAuthorityAreReportedUntilTheyExpire() throws IOException {
-        assertThat(Authority.in(folder, START).warningAboutCopies(START.minusSeconds(60)))
+        assertThat(CertificateAuthority.openOrCreate(folder, START).outdatedCopiesWarning(START.minusSeconds(60)))
                 .isEmpty();
         Instant later = START.plus(Duration.ofDays(3_500));
-        Authority extended = Authority.in(folder, later);
+        CertificateAuthority extended = CertificateAuthority.openOrCreate(folder, later);
         extended.issue("n1", List.of("10.0.0.1"), later);
-        String warning = extended.warningAboutCopies(later).orElseThrow();
+        String warning = extended.outdatedCopiesWarning(later).orElseThrow();
         assertThat(warning).contains("copies of ca.crt expire on 2036-12-29");
         assertThat(findings(false, 3_500)).containsExactly("WARNING " + warning);
         assertThat(findings(false, 3_651)).isEmpty();
@@ -68,7 +70,8 @@ class CertificateChecksTest {
     @Test
     void theFindingAboutTheFrontCertificateNamesCommands() throws IOException {
         Files.copy(folder.resolve("n1/node.crt"), folder.resolve("n1/front.crt"));
-        assertThat(findings(false, 390)).anyMatch(each -> each.matches(".*front.crt.*certbot renew.*compose/private/front.*-s reload.*"));
+        assertThat(findings(false, 390))
+                .anyMatch(each -> each.matches(".*front.crt.*certbot renew.*compose/private/front.*-s reload.*"));
     }
 
     private List<String> findings(boolean isAlone, int day) {

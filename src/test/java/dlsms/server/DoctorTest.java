@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.cli.EmbeddedTool;
-import dlsms.feature.messages.ScriptedMailServer;
-import dlsms.net.tls.Authority;
+import dlsms.feature.messages.mail.ScriptedMailServer;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.process.FreePorts;
 import dlsms.process.Tool;
+import dlsms.server.config.NodeOption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,11 +37,11 @@ class DoctorTest {
     private Path folder;
 
     private ScriptedMailServer mail;
-    private Authority authority;
+    private CertificateAuthority authority;
 
     @BeforeEach
     void startMailServer() throws Exception {
-        authority = Authority.in(folder.resolve("ca"), Instant.now());
+        authority = CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now());
         mail = ScriptedMailServer.secured(authority.issue("mail", List.of("localhost"), Instant.now()));
         Files.writeString(folder.resolve("password"), "secret-of-the-mailbox");
         Files.createDirectory(folder.resolve("backups"));

@@ -6,6 +6,8 @@ import dlsms.cli.EmbeddedTool;
 import dlsms.process.FreePorts;
 import dlsms.process.NodeClient;
 import dlsms.process.Tool;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Policy;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
 import dlsms.process.FreePorts;
 import dlsms.process.Tool;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
+import dlsms.server.tools.DataTools;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -167,7 +170,7 @@ class ExitCodesIT {
     private static void appendOfALaterRelease(Path data) {
         try (var database = new RocksDatabase(data, new NodeId("n1"))) {
             var log = new RocksLogStore(database);
-            var applied = new SeatStore(database).load(new SeatState(Policy.DEFAULT));
+            var applied = new LibraryStore(database).load(new LibraryState(Policy.DEFAULT));
             var restored = log.restore(applied.position().index(), 1 << 20, 1_000);
             var last = restored.suffix().getLast();
             byte[] unknown = {0x12, 0x00, (byte) 0xF2, 0x3F, 0x00}; // an actor, and field 1,022

@@ -3,6 +3,7 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.storage.ChildProcess;
+import dlsms.server.exit.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ class NodeProcessTest {
         private static final List<long[]> KEPT = new ArrayList<>();
 
         public static void main(String[] arguments) throws InterruptedException {
-            NodeProcess.expectSignals();
+            NodeProcess.installHandlers();
             Thread.ofPlatform().daemon().start(() -> {
                 while (true) {
                     KEPT.add(new long[100]);

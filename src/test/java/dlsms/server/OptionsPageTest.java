@@ -2,6 +2,7 @@ package dlsms.server;
 
 import dlsms.docs.GeneratedPage;
 import dlsms.docs.Markdown;
+import dlsms.server.config.NodeOption;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

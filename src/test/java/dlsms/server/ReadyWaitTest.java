@@ -2,7 +2,7 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.service.Readiness.Lack;
+import dlsms.service.Readiness.NotReadyReason;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,8 @@ class ReadyWaitTest {
 
     @Test
     void nodeIsReadyOnceAllConditionsAreMet() {
-        var answers = new ArrayDeque<>(List.of(Optional.of(Lack.LEADER), Optional.of(Lack.ACCOUNTS)));
+        var answers =
+                new ArrayDeque<>(List.of(Optional.of(NotReadyReason.LEADER), Optional.of(NotReadyReason.ACCOUNTS)));
 
         var lack = new ReadyWait(() -> answers.isEmpty() ? Optional.empty() : answers.poll(), () -> true)
                 .await(() -> false);
@@ -24,27 +25,27 @@ class ReadyWaitTest {
     /** A script may start the next node only after this one is READY, and there is no leader until then. */
     @Test
     void nodeWithoutAMajorityDoesNotWaitForever() {
-        var lack = new ReadyWait(() -> Optional.of(Lack.LEADER), () -> false).await(() -> false);
+        var lack = new ReadyWait(() -> Optional.of(NotReadyReason.LEADER), () -> false).await(() -> false);
 
-        assertThat(lack).contains(Lack.LEADER);
+        assertThat(lack).contains(NotReadyReason.LEADER);
     }
 
     @Test
     void nodeThatIsNotYetAMemberIsReadyImmediately() {
-        assertThat(ReadyWait.patience(Lack.MEMBERSHIP, true)).isZero();
+        assertThat(ReadyWait.timeoutFor(NotReadyReason.MEMBERSHIP, true)).isZero();
     }
 
     @Test
     void nodeWaitsLongerForTheLogOrItsVoteThanForALeader() {
-        assertThat(ReadyWait.patience(Lack.LOG, true)).isGreaterThan(ReadyWait.LONGEST);
-        assertThat(ReadyWait.patience(Lack.VOTE, true)).isGreaterThan(ReadyWait.LONGEST);
-        assertThat(ReadyWait.patience(Lack.LEADER, true)).isEqualTo(ReadyWait.LONGEST);
-        assertThat(ReadyWait.patience(Lack.LEADER, false)).isEqualTo(ReadyWait.WITHOUT_MAJORITY);
+        assertThat(ReadyWait.timeoutFor(NotReadyReason.LOG, true)).isGreaterThan(ReadyWait.TIMEOUT);
+        assertThat(ReadyWait.timeoutFor(NotReadyReason.VOTE, true)).isGreaterThan(ReadyWait.TIMEOUT);
+        assertThat(ReadyWait.timeoutFor(NotReadyReason.LEADER, true)).isEqualTo(ReadyWait.TIMEOUT);
+        assertThat(ReadyWait.timeoutFor(NotReadyReason.LEADER, false)).isEqualTo(ReadyWait.NO_MAJORITY_TIMEOUT);
     }
 
     @Test
     void stoppedNodeStopsWaiting() {
-        assertThat(new ReadyWait(() -> Optional.of(Lack.LOG), () -> true).await(() -> true))
-                .contains(Lack.LOG);
+        assertThat(new ReadyWait(() -> Optional.of(NotReadyReason.LOG), () -> true).await(() -> true))
+                .contains(NotReadyReason.LOG);
     }
 }

@@ -2,6 +2,8 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.server.config.Environment;
+import dlsms.server.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ class ReferenceDocumentTest {
         var named = new TreeSet<String>();
         addAll(named, "`(DLSMS_[A-Z_]+)`", document.substring(table, document.indexOf("## Exit codes")));
 
-        assertThat(named).isEqualTo(Environment.NOT_OPTIONS);
+        assertThat(named).isEqualTo(Environment.NON_OPTION_VARIABLES);
     }
 
     @Test

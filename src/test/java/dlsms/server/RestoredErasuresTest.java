@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.backup.PostBackupErasures;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.DecodedRecords;
-import dlsms.core.storage.LaterErasures;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.engine.raft.NodeId;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.tools.DataTools;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +35,11 @@ class RestoredErasuresTest {
     void restoredClusterErasesAccountsThatWereErasedAfterTheBackup() throws IOException {
         Path old = folder.resolve("old");
         Path backup = folder.resolve("lib.backup");
-        try (var node = OneNode.withSampleData(old)) {
+        try (var node = TestNode.withSampleData(old)) {
             Files.write(backup, DecodedRecords.backup(node.database()));
-            var erase = new SeatCommand.EraseUser(new UserId(2));
+            var erase = new LibraryCommand.EraseUser(new UserId(2));
             node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), erase, SeatAnswer::outcome)
+                    .propose(Call.bySystem("", Duration.ofMinutes(1)), erase, CommandAnswer::outcome)
                     .join();
         }
         assertThat(restore(backup, folder.resolve("unknowing"), Optional.empty()))
@@ -63,7 +66,7 @@ class RestoredErasuresTest {
         try (var server = new Server(ServerConfig.read(options, Map.of()))) {
             assertThat(server.readyLine()).contains("grpc=");
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> LaterErasures.pending(old).isEmpty());
+                    .until(() -> PostBackupErasures.pending(old).isEmpty());
         }
         try (var database = new RocksDatabase(old, new NodeId("n1"))) {
             assertThat(DecodedRecords.of(database).get("state"))
@@ -75,6 +78,6 @@ class RestoredErasuresTest {
 
     private static String restore(Path backup, Path data, Optional<Path> newer) {
         return DataTools.restore(
-                new DataTools.Restoring(backup, data, Optional.empty(), Optional.empty(), true), newer);
+                new DataTools.RestoreOptions(backup, data, Optional.empty(), Optional.empty(), true), newer);
     }
 }

@@ -4,23 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.PushSubscription;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.Policy;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.NodeId;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.process.ReleasedVersion;
+import dlsms.server.tools.DataTools;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,20 +50,20 @@ class RestoredKeysTest {
     private Path folder;
 
     /** The keys that were issued, each with a call that tries it. */
-    private final Map<String, Predicate<ServedFolder>> keys = new TreeMap<>();
+    private final Map<String, Predicate<DataFolderNode>> keys = new TreeMap<>();
 
     private Map<String, String> environment = Map.of();
 
     @BeforeEach
     void foundCluster() {
-        try (var node = OneNode.withSampleData(folder.resolve("old"))) {
+        try (var node = TestNode.withSampleData(folder.resolve("old"))) {
             for (int user = 1; user <= 2; user++) {
-                var subscribe = new SeatCommand.Subscribe(
+                var subscribe = new LibraryCommand.Subscribe(
                         new UserId(user),
                         "https://127.0.0.1/" + user,
                         Optional.of(new PushSubscription.Keys("key", "auth")));
                 node.gateway
-                        .propose(Call.bySystem("", Duration.ofMinutes(1)), subscribe, SeatAnswer::outcome)
+                        .propose(Call.bySystem("", Duration.ofMinutes(1)), subscribe, CommandAnswer::outcome)
                         .join();
             }
         }
@@ -192,7 +193,7 @@ class RestoredKeysTest {
         Path backup = backup("old");
         Instant signIn = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         var user = new UserId(1);
-        try (var node = OneNode.withSampleData(folder.resolve("old"))) {
+        try (var node = TestNode.withSampleData(folder.resolve("old"))) {
             node.gateway
                     .change(
                             Call.bySystem("", Duration.ofMinutes(1)),
@@ -206,7 +207,7 @@ class RestoredKeysTest {
         assertThat(state("new")
                         .user(user)
                         .orElseThrow()
-                        .standing()
+                        .details()
                         .access()
                         .endedSessions()
                         .signIns())
@@ -215,12 +216,12 @@ class RestoredKeysTest {
 
     @Test
     void signOutThatTheBackupsLevelCannotStoreEndsAllSessionsOfItsUser() throws IOException {
-        try (var node = OneNode.ofTheFirstLevel(folder.resolve("first"))) {
+        try (var node = TestNode.atFirstLevel(folder.resolve("first"))) {
             node.raiseTo(Level.THREE);
         }
         Path backup = backup("first");
         var user = new UserId(1);
-        try (var node = OneNode.withSampleData(folder.resolve("first"))) {
+        try (var node = TestNode.withSampleData(folder.resolve("first"))) {
             Instant now = node.clock.now();
             var signOut = new PrivacyCommand.EndSession(user, now, Optional.of(now.plus(Duration.ofDays(30))));
             node.gateway
@@ -230,12 +231,13 @@ class RestoredKeysTest {
 
         DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("first")));
 
-        assertThat(state("new").user(user).orElseThrow().standing().signedOut()).isPresent();
+        assertThat(state("new").user(user).orElseThrow().details().signedOutTime())
+                .isPresent();
     }
 
     @Test
     void restoreOfAnOlderLevelKeepsTheKeysOfAccountsThatStaffHaveEndedSince() throws IOException {
-        try (var node = OneNode.ofTheFirstLevel(folder.resolve("first"))) {
+        try (var node = TestNode.atFirstLevel(folder.resolve("first"))) {
             node.raiseTo(Level.THREE);
         }
         Path backup = backup("first");
@@ -247,7 +249,7 @@ class RestoredKeysTest {
         DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("first")));
 
         assertThat(state("new").users())
-                .filteredOn(user -> user.standing().signedOut().isPresent())
+                .filteredOn(user -> user.details().signedOutTime().isPresent())
                 .extracting(User::number)
                 .containsExactly(2);
     }
@@ -296,7 +298,7 @@ class RestoredKeysTest {
                         "or block again: api:demoted",
                         "added again: portal")
                 .doesNotContain("may be valid again");
-        assertThat(DataTools.verify(folder.resolve("new")).sound()).isTrue();
+        assertThat(DataTools.verify(folder.resolve("new")).isValid()).isTrue();
         assertThat(subscribers("new")).containsExactly(2);
         var expected = List.of("kept API", "kept calendar", "kept gate", "kept screen", "replacement");
         assertThat(accepted("new")).isEqualTo(expected);
@@ -346,9 +348,9 @@ class RestoredKeysTest {
 
         assertThat(restore(backup("second"), "new", true)).contains("need a new key: api:door", "DLSMS_JWT_SECRET");
         assertThat(subscribers("new")).isEmpty();
-        SeatState state = state("new");
+        LibraryState state = state("new");
         assertThat(state.cluster().orElseThrow().predecessors()).isEmpty();
-        assertThat(state.messages().webhook("portal").orElseThrow().isOn()).isFalse();
+        assertThat(state.messages().webhook("portal").orElseThrow().isEnabled()).isFalse();
         try (var node = start("new")) {
             assertThat(accepted(node)).isEmpty();
             issueKeys(node, "door");
@@ -374,7 +376,7 @@ class RestoredKeysTest {
         Path home = version.home();
         Path backup = folder.resolve("released.backup");
         String event;
-        try (var node = ServedFolder.startReleased(home, folder.resolve("released"))) {
+        try (var node = DataFolderNode.startReleased(home, folder.resolve("released"))) {
             issueKeys(node, "door");
             issueCode(node, 3);
             node.reserve(1, 1);
@@ -401,7 +403,7 @@ class RestoredKeysTest {
     }
 
     /** Issues four kinds of key for one program, and returns the id of its account. */
-    private int issueKeys(ServedFolder node, String name) {
+    private int issueKeys(DataFolderNode node, String name) {
         var made = node.ok("POST /v1/apiKeys", "{'name':'%s','role':'STAFF'}".formatted(name));
         remember(name + " API", made.get("token").getAsString(), "GET /v1/users", "");
         String device = "{'name':'%s','kind':'%s','branch':'Main Library'}";
@@ -417,7 +419,7 @@ class RestoredKeysTest {
         return made.getAsJsonObject("user").get("id").getAsInt();
     }
 
-    private void issueRoomKeys(ServedFolder node) {
+    private void issueRoomKeys(DataFolderNode node) {
         String device = "{'name':'Room','kind':'%s','branch':'Main Library','seat_id':1}";
         String lock = node.field("key", "POST /v1/deviceKeys", device.formatted("DOOR"));
         remember("room lock", "", "POST /v1/door:open", "{'key':'%s','card':'04A1'}".formatted(lock));
@@ -425,16 +427,16 @@ class RestoredKeysTest {
         remember("room calendar", "", "GET " + path, "");
     }
 
-    private void issueCalendar(ServedFolder node, String name, String user) {
+    private void issueCalendar(DataFolderNode node, String name, String user) {
         remember(name, "", "GET " + node.field("path", "GET /v1/users/" + user + "/calendarAddress", ""), "");
     }
 
-    private void renewCalendar(ServedFolder node, String name) {
+    private void renewCalendar(DataFolderNode node, String name) {
         node.ok("POST /v1/users/4/calendarAddress:renew", "{}");
         issueCalendar(node, name, "4");
     }
 
-    private void issueCode(ServedFolder node, int user) {
+    private void issueCode(DataFolderNode node, int user) {
         String code = node.field("code", "POST /v1/users/" + user + ":createCode", "{}");
         remember(
                 "code",
@@ -444,7 +446,7 @@ class RestoredKeysTest {
     }
 
     private void issueEmailLink(int number) {
-        SeatState state = state("old");
+        LibraryState state = state("old");
         User user = state.user(new UserId(number)).orElseThrow();
         var link = new ActionLink(
                 ActionLink.Action.LEAVE_WAITLIST,
@@ -453,16 +455,16 @@ class RestoredKeysTest {
                 Instant.now(),
                 Instant.now().plusSeconds(3_600));
         String path = new ActionLinks(state.cluster().orElseThrow()::tokenSecret).path(link, user);
-        remember("email link", "", "GET " + path.replace(ActionLinks.PAGE, "/v1/actionLinks/"), "");
+        remember("email link", "", "GET " + path.replace(ActionLinks.PATH_PREFIX, "/v1/actionLinks/"), "");
     }
 
-    private void rememberPushKey(ServedFolder node) {
+    private void rememberPushKey(DataFolderNode node) {
         String call = "GET /v1/users/1/messageSettings";
         String key = node.field("push_key", call, "");
         keys.put("push", later -> later.field("push_key", call, "").equals(key));
     }
 
-    private static void addWebhook(ServedFolder node) {
+    private static void addWebhook(DataFolderNode node) {
         node.ok("POST /v1/webhooks", "{'name':'portal','url':'%s/unused'}".formatted(node.address()));
     }
 
@@ -476,13 +478,13 @@ class RestoredKeysTest {
         }
     }
 
-    private List<String> accepted(ServedFolder node) {
+    private List<String> accepted(DataFolderNode node) {
         return keys.keySet().stream().filter(name -> keys.get(name).test(node)).toList();
     }
 
     private List<Integer> subscribers(String data) {
         return state(data).users().stream()
-                .filter(user -> !user.standing().subscriptions().isEmpty())
+                .filter(user -> !user.details().subscriptions().isEmpty())
                 .map(User::number)
                 .toList();
     }
@@ -493,31 +495,31 @@ class RestoredKeysTest {
         await().until(() -> Instant.now().isAfter(next));
     }
 
-    private ServedFolder start(String data) {
-        return ServedFolder.start(folder.resolve(data), environment);
+    private DataFolderNode start(String data) {
+        return DataFolderNode.start(folder.resolve(data), environment);
     }
 
-    private SeatState state(String data) {
+    private LibraryState state(String data) {
         try (var database = new RocksDatabase(folder.resolve(data), new NodeId("n1"))) {
-            var state = new SeatState(Policy.DEFAULT);
-            new SeatStore(database).load(state);
+            var state = new LibraryState(Policy.DEFAULT);
+            new LibraryStore(database).load(state);
             return state;
         }
     }
 
     private Path backup(String data) throws IOException {
-        return ServedFolder.backUpStopped(folder.resolve(data));
+        return DataFolderNode.backUpStopped(folder.resolve(data));
     }
 
     private void recover(String data) {
-        ServedFolder.recover(folder.resolve(data));
+        DataFolderNode.recover(folder.resolve(data));
     }
 
     private String restore(Path backup, String data, boolean renewSecrets) {
         return DataTools.restore(into(backup, data), Optional.empty(), renewSecrets);
     }
 
-    private DataTools.Restoring into(Path backup, String data) {
-        return new DataTools.Restoring(backup, folder.resolve(data), Optional.empty(), Optional.empty(), true);
+    private DataTools.RestoreOptions into(Path backup, String data) {
+        return new DataTools.RestoreOptions(backup, folder.resolve(data), Optional.empty(), Optional.empty(), true);
     }
 }

@@ -26,9 +26,9 @@ final class ScriptedCluster implements AutoCloseable {
     private static final Pattern LEADER = Pattern.compile("(?m)^n([1-9]) +\\S+ +leader ");
 
     private final Path folder;
-    private final int grpcBase = FreePorts.takeRun(NODES_MAX) - 1;
-    private final int peerBase = FreePorts.takeRun(NODES_MAX) - 1;
-    private final int httpBase = FreePorts.takeRun(NODES_MAX) - 1;
+    private final int grpcBase = FreePorts.takeConsecutive(NODES_MAX) - 1;
+    private final int peerBase = FreePorts.takeConsecutive(NODES_MAX) - 1;
+    private final int httpBase = FreePorts.takeConsecutive(NODES_MAX) - 1;
 
     /** @param folder the folder for the nodes' data and logs */
     ScriptedCluster(Path folder) {

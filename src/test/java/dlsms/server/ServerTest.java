@@ -8,6 +8,13 @@ import dlsms.client.ClientSettings;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FailureExplainer;
+import dlsms.server.exit.FatalCondition;
+import dlsms.server.folder.OperatorToken;
+import dlsms.server.metrics.MetricDescriptions;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.LoginRequest;
 import java.io.IOException;
@@ -101,7 +108,7 @@ class ServerTest {
     void everyDlsmsMetricIsDocumented() throws Exception {
         awaitServing();
         var texts = new Properties();
-        try (var file = MetricTexts.class.getResourceAsStream("metrics.properties")) {
+        try (var file = MetricDescriptions.class.getResourceAsStream("metrics.properties")) {
             texts.load(file);
         }
 
@@ -172,7 +179,7 @@ class ServerTest {
     }
 
     private void withClient(Consumer<LibraryClient> use) throws IOException {
-        String token = Files.readString(folder.resolve("data").resolve(OperatorToken.FILE))
+        String token = Files.readString(folder.resolve("data").resolve(OperatorToken.FILE_NAME))
                 .strip();
         try (var client = new LibraryClient(ClientSettings.of(List.of(grpc)).withToken(() -> Optional.of(token)))) {
             use.accept(client);
@@ -245,7 +252,7 @@ class ServerTest {
     }
 
     private Path awaitServing() {
-        Path token = folder.resolve("data").resolve(OperatorToken.FILE);
+        Path token = folder.resolve("data").resolve(OperatorToken.FILE_NAME);
         try (var client = new LibraryClient(ClientSettings.of(List.of(grpc)))) {
             await().atMost(SERVES_WITHIN).until(() -> client.serves(grpc) && Files.exists(token));
         }
@@ -260,6 +267,6 @@ class ServerTest {
     void operatorTokenExistsOnceANewNodeIsReady() {
         assertThat(server.awaitReady()).isEmpty();
 
-        assertThat(folder.resolve("data").resolve(OperatorToken.FILE)).isNotEmptyFile();
+        assertThat(folder.resolve("data").resolve(OperatorToken.FILE_NAME)).isNotEmptyFile();
     }
 }

@@ -3,10 +3,12 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.feature.account.StrictAccounts;
-import dlsms.http.LogWatch;
-import dlsms.net.tls.Authority;
+import dlsms.feature.account.StrictOidcProvider;
+import dlsms.http.LogCapture;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.server.SignInSettings.Report;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,16 +27,16 @@ class SignInSettingsTest {
     @TempDir
     private Path folder;
 
-    private StrictAccounts campus;
+    private StrictOidcProvider campus;
     private final Map<NodeOption, String> options = new HashMap<>();
 
     @BeforeEach
     void start() throws Exception {
-        var authority = Authority.in(folder.resolve("ca"), Instant.now());
-        campus = StrictAccounts.secured(authority.issue("login", List.of("127.0.0.1"), Instant.now()));
+        var authority = CertificateAuthority.openOrCreate(folder.resolve("ca"), Instant.now());
+        campus = StrictOidcProvider.secured(authority.issue("login", List.of("127.0.0.1"), Instant.now()));
         options.put(NodeOption.OIDC, campus.issuer().toString());
         options.put(NodeOption.OIDC_CA, folder.resolve("ca/ca.crt").toString());
-        options.put(NodeOption.OIDC_SECRET_FILE, file(StrictAccounts.SECRET));
+        options.put(NodeOption.OIDC_SECRET_FILE, file(StrictOidcProvider.SECRET));
     }
 
     @AfterEach
@@ -69,7 +71,7 @@ class SignInSettingsTest {
         options.put(NodeOption.OIDC_SECRET_FILE, file("another"));
         options.putAll(Map.of(NodeOption.ID, "n1", NodeOption.GRPC_PORT, "0", NodeOption.HTTP_PORT, "0"));
         options.putAll(Map.of(NodeOption.DATA, folder.resolve("n1").toString(), NodeOption.SITE, "https://localhost"));
-        try (var log = new LogWatch();
+        try (var log = new LogCapture();
                 var server = new Server(ServerConfig.read(options, Map.of()))) {
             server.awaitReady();
             log.await("event=sign-in-broken", "--oidc-secret-file");
@@ -113,7 +115,7 @@ class SignInSettingsTest {
     void settingsAreReadFromThePackagesConfigFile() throws Exception {
         String text =
                 "# a comment\nDLSMS_DATA=/var/lib/dlsms\nDLSMS_OIDC=\"https://x/?a=b\"\n#DLSMS_TLS=x\nFRONT_NAME=y\n";
-        assertThat(SignInSettings.variables(Path.of(file(text))))
+        assertThat(SignInSettings.readVariables(Path.of(file(text))))
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("DLSMS_DATA", "/var/lib/dlsms", "DLSMS_OIDC", "https://x/?a=b"));
     }
@@ -121,6 +123,6 @@ class SignInSettingsTest {
     @Test
     void aCommentInAnotherEncodingIsIgnored() throws Exception {
         Path file = Files.writeString(folder.resolve("conf"), "# Büro\nDLSMS_ID=n1\n", StandardCharsets.ISO_8859_1);
-        assertThat(SignInSettings.variables(file)).isEqualTo(Map.of("DLSMS_ID", "n1"));
+        assertThat(SignInSettings.readVariables(file)).isEqualTo(Map.of("DLSMS_ID", "n1"));
     }
 }

@@ -3,13 +3,14 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import biweekly.component.VEvent;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.server.tools.DataTools;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,16 +31,16 @@ class StayCalendarIdsTest {
     @Test
     void staysKeepTheirIdsThroughAnUpgradeAMoveARecoveryAndARestore() throws IOException {
         Path old = folder.resolve("old");
-        try (var node = OneNode.ofTheFirstLevel(old)) {
+        try (var node = TestNode.atFirstLevel(old)) {
             Instant start = Instant.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.HOURS);
             var reserve =
-                    new SeatCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600)));
+                    new LibraryCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600)));
             node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), reserve, SeatAnswer::outcome)
+                    .propose(Call.bySystem("", Duration.ofMinutes(1)), reserve, CommandAnswer::outcome)
                     .join();
         }
         String id;
-        try (var node = ServedFolder.start(old, Map.of())) {
+        try (var node = DataFolderNode.start(old, Map.of())) {
             node.awaitNewestLevel();
             node.reserve(2, 2);
             id = id(node, 2);
@@ -47,21 +48,21 @@ class StayCalendarIdsTest {
             node.ok("POST /v1/reservations/1:move", "{'seat_id':3}");
             node.ok("POST /v1/reservations/2:move", "{'seat_id':4}");
         }
-        ServedFolder.recover(old);
+        DataFolderNode.recover(old);
 
-        try (var node = restored(ServedFolder.backUpStopped(old), "new")) {
+        try (var node = restored(DataFolderNode.backUpStopped(old), "new")) {
             assertThat(id(node, 1)).isEqualTo("reservation-1@dlsms");
             assertThat(id(node, 2)).isEqualTo(id);
             VEvent event = node.events(2).getFirst();
             assertThat(List.of(event.getUrl().getValue(), event.getDescription().getValue()))
-                    .containsOnly(ServedFolder.SITE + "/#mine/2");
+                    .containsOnly(DataFolderNode.SITE + "/#mine/2");
         }
     }
 
     @Test
     void numberThatIsAssignedAgainAfterARestoreGetsAnotherId() throws IOException {
-        OneNode.withSampleData(folder.resolve("old")).close();
-        Path backup = ServedFolder.backUpStopped(folder.resolve("old"));
+        TestNode.withSampleData(folder.resolve("old")).close();
+        Path backup = DataFolderNode.backUpStopped(folder.resolve("old"));
 
         try (var first = restored(backup, "first");
                 var second = restored(backup, "second")) {
@@ -70,16 +71,16 @@ class StayCalendarIdsTest {
         }
     }
 
-    private ServedFolder restored(Path backup, String name) {
+    private DataFolderNode restored(Path backup, String name) {
         Path data = folder.resolve(name);
         DataTools.restore(
-                new DataTools.Restoring(backup, data, Optional.empty(), Optional.empty(), false),
+                new DataTools.RestoreOptions(backup, data, Optional.empty(), Optional.empty(), false),
                 Optional.empty(),
                 true);
-        return ServedFolder.start(data, Map.of());
+        return DataFolderNode.start(data, Map.of());
     }
 
-    private static String id(ServedFolder node, int user) {
+    private static String id(DataFolderNode node, int user) {
         return node.events(user).getFirst().getUid().getValue();
     }
 }

@@ -7,6 +7,8 @@ import dlsms.client.ClientSettings;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.process.FreePorts;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
 import dlsms.tier.Tier;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.GetStatusResponse;

@@ -27,7 +27,7 @@ record BaseBackup(Path from, Path to) {
             "pg_snapshots",
             "pg_subtrans",
             "pg_stat_tmp");
-    private static final Set<String> LEFT_OUT = Set.of("postmaster.pid", "postmaster.opts", "pg_internal.init");
+    private static final Set<String> EXCLUDED_FILES = Set.of("postmaster.pid", "postmaster.opts", "pg_internal.init");
 
     /** @param primary a superuser's connection, which this method closes */
     void take(Connection primary) throws SQLException, IOException {
@@ -72,7 +72,7 @@ record BaseBackup(Path from, Path to) {
     // Copies a file unless the server has deleted it in the meantime, in which case WAL replay takes care of it.
     private void copyFile(Path file) {
         var name = file.getFileName().toString();
-        if (LEFT_OUT.contains(name) || name.startsWith("pgsql_tmp")) {
+        if (EXCLUDED_FILES.contains(name) || name.startsWith("pgsql_tmp")) {
             return;
         }
         try {

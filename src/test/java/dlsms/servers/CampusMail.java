@@ -29,7 +29,7 @@ public final class CampusMail implements AutoCloseable {
     public static final String PASSWORD = UUID.randomUUID().toString();
 
     private static final Path TOOLS = Path.of("target/tools/mail").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Overlays /usr with the unpacked files in a private mount namespace, because the programs expect them there. */
     private static final String WITH_TOOLS = "mount -t overlay -o \"lowerdir=$0/usr:/usr\" tools /usr && \"$@\"; exit";
@@ -96,7 +96,7 @@ public final class CampusMail implements AutoCloseable {
         command.addAll(List.of(program));
         ServerProcess server = ServerProcess.start(command, folder.resolve("mail.log"));
         servers.add(server);
-        await().atMost(PATIENCE).until(() -> !server.isRunning() || log().contains(readyWords));
+        await().atMost(TIMEOUT).until(() -> !server.isRunning() || log().contains(readyWords));
         assertThat(log()).contains(readyWords);
     }
 
@@ -105,9 +105,9 @@ public final class CampusMail implements AutoCloseable {
     }
 
     /** Waits until an email has been delivered to Ben, and returns it. */
-    public MimeMessage mailOfBen() throws IOException, MessagingException {
+    public MimeMessage awaitMailToBen() throws IOException, MessagingException {
         Path box = folder.resolve("boxes/ben/new");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(box).as(log()).isNotEmptyDirectory());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(box).as(log()).isNotEmptyDirectory());
         try (Stream<Path> mails = Files.list(box);
                 InputStream mail = Files.newInputStream(mails.findFirst().orElseThrow())) {
             return new MimeMessage(Session.getInstance(new Properties()), mail);
@@ -116,6 +116,6 @@ public final class CampusMail implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(server -> server.end("KILL"));
+        servers.forEach(server -> server.stopWith("KILL"));
     }
 }

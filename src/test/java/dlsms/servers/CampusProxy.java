@@ -49,6 +49,6 @@ public final class CampusProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        server.end("KILL");
+        server.stopWith("KILL");
     }
 }

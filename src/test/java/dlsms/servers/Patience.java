@@ -9,10 +9,10 @@ import org.junit.platform.launcher.LauncherSessionListener;
 public final class Patience implements LauncherSessionListener {
 
     /** Awaitility's default of ten seconds is too short while other tests share the CPU. */
-    private static final Duration USUAL = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
-        Awaitility.setDefaultTimeout(USUAL);
+        Awaitility.setDefaultTimeout(DEFAULT_TIMEOUT);
     }
 }

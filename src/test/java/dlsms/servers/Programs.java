@@ -40,7 +40,7 @@ public final class Programs {
     /** Returns the folder with PostgreSQL's bin, lib and share. */
     static Path postgres() {
         var archive = resource(POSTGRES);
-        return once("postgres-" + name(archive), folder -> untar(archive, folder));
+        return unpackOnce("postgres-" + name(archive), folder -> untar(archive, folder));
     }
 
     /** Returns the command that starts Redis. Skips the test if there is none. */
@@ -79,7 +79,7 @@ public final class Programs {
     }
 
     // Unpacks unless already done. Safe against concurrent JVMs, and a crash leaves no partial folder under the name.
-    static synchronized Path once(String name, Unpacking unpacking) {
+    static synchronized Path unpackOnce(String name, Unpacking unpacking) {
         try {
             var parent = Files.createDirectories(Path.of("target", "servers").toAbsolutePath());
             var folder = parent.resolve(name);

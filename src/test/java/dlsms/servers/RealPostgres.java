@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
  * deletes its data under target/process but keeps its log. Not thread-safe.
  */
 public final class RealPostgres implements AutoCloseable {
-    private static final Duration STARTS_WITHIN = Duration.ofSeconds(90);
-    private static final Duration FOLLOWS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration POLL = Duration.ofMillis(50);
-    private static final int VALID_WITHIN_SECONDS = 5;
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final int VALIDATION_TIMEOUT_SECONDS = 5;
     private static final String DATABASE = "dlsms";
     private static final String USER = "dlsms";
     private static final String PASSWORD = "of-the-tests";
@@ -38,7 +38,7 @@ public final class RealPostgres implements AutoCloseable {
     private final List<String> settings;
     private Optional<ServerProcess> process = Optional.empty();
 
-    /** A cached connection for {@link #value}, which tests call often. Connecting takes longer than the query. */
+    /** A cached connection for {@link #queryValue}, which tests call often. Connecting takes longer than the query. */
     private Optional<Connection> session = Optional.empty();
 
     private RealPostgres(Path folder, List<String> settings) {
@@ -77,7 +77,7 @@ public final class RealPostgres implements AutoCloseable {
         try {
             postgres.initialize();
             postgres.launch();
-            postgres.execute(
+            postgres.executeAsAdmin(
                     "CREATE ROLE " + USER + " LOGIN PASSWORD '" + PASSWORD + "'",
                     "CREATE DATABASE " + DATABASE + " OWNER " + USER);
             return postgres;
@@ -90,21 +90,22 @@ public final class RealPostgres implements AutoCloseable {
     /** Copies an empty data folder, because initdb takes much longer than that. */
     private void initialize() {
         var initdb = command("initdb");
-        Path empty = Programs.once("empty-" + Programs.postgres().getFileName(), parent -> initdb(initdb, parent));
-        succeed(List.of("/bin/cp", "-a", empty.resolve("data").toString(), data().toString()));
+        Path empty =
+                Programs.unpackOnce("empty-" + Programs.postgres().getFileName(), parent -> initdb(initdb, parent));
+        runOrFail(List.of("/bin/cp", "-a", empty.resolve("data").toString(), data().toString()));
     }
 
     private static void initdb(List<String> program, Path parent) throws IOException {
         var password = Files.writeString(parent.resolve("password"), PASSWORD);
-        Unprivileged.hand(parent);
+        Unprivileged.giveOwnership(parent);
         var command = new ArrayList<>(program);
         command.addAll(List.of("-D", parent.resolve("data").toString(), "-U", ADMIN, "--pwfile=" + password));
         command.addAll(List.of("--auth=scram-sha-256", "--encoding=UTF8", "--locale=C"));
         command.addAll(List.of("--no-sync", "--no-instructions"));
-        succeed(command);
+        runOrFail(command);
     }
 
-    private static void succeed(List<String> command) {
+    private static void runOrFail(List<String> command) {
         var result = Tool.run(command.getFirst(), command.subList(1, command.size()));
         if (result.exitCode() != 0) {
             throw new IllegalStateException(command + ": " + result.output());
@@ -122,7 +123,7 @@ public final class RealPostgres implements AutoCloseable {
         if (isRunning()) {
             throw new IllegalStateException("runs already");
         }
-        Unprivileged.hand(folder);
+        Unprivileged.giveOwnership(folder);
         var command = command("postgres");
         command.addAll(List.of("-D", data().toString(), "-p", Integer.toString(port)));
         command.addAll(List.of("-h", "127.0.0.1", "-c", "unix_socket_directories="));
@@ -131,10 +132,13 @@ public final class RealPostgres implements AutoCloseable {
         settings.forEach(each -> command.addAll(List.of("-c", each)));
         var started = ServerProcess.start(command, folder.resolve("postgres.log"));
         process = Optional.of(started);
-        await("PostgreSQL answers").atMost(STARTS_WITHIN).pollInterval(POLL).until(() -> answers(started));
+        await("PostgreSQL answers")
+                .atMost(STARTUP_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> isResponding(started));
     }
 
-    private boolean answers(ServerProcess started) {
+    private boolean isResponding(ServerProcess started) {
         if (!started.isRunning()) {
             throw new IllegalStateException("PostgreSQL ended:\n" + started.tail());
         }
@@ -151,7 +155,7 @@ public final class RealPostgres implements AutoCloseable {
 
     /** Stops the server with a fast shutdown: it closes all connections and keeps committed data. */
     public void stop() {
-        process.ifPresent(running -> running.end("INT"));
+        process.ifPresent(running -> running.stopWith("INT"));
     }
 
     /** Kills all processes of the server with SIGKILL. */
@@ -200,12 +204,12 @@ public final class RealPostgres implements AutoCloseable {
     }
 
     /** Executes each statement separately, as the superuser. */
-    public void execute(String... statements) {
+    public void executeAsAdmin(String... statements) {
         run(ADMIN, ADMIN, statements);
     }
 
     /** Executes each statement separately in the database, as its owner. */
-    public void change(String... statements) {
+    public void executeAsOwner(String... statements) {
         run(DATABASE, USER, statements);
     }
 
@@ -221,26 +225,26 @@ public final class RealPostgres implements AutoCloseable {
     }
 
     /** Runs a query as the owner and returns its first value as text, or empty if there is no row or it is null. */
-    public synchronized Optional<String> value(String query) {
+    public synchronized Optional<String> queryValue(String query) {
         try {
-            if (session.isEmpty() || !session.orElseThrow().isValid(VALID_WITHIN_SECONDS)) {
+            if (session.isEmpty() || !session.orElseThrow().isValid(VALIDATION_TIMEOUT_SECONDS)) {
                 session = Optional.of(connect()); // the server may have been restarted
             }
-            return value(session.orElseThrow(), query);
+            return queryValue(session.orElseThrow(), query);
         } catch (SQLException e) {
             throw new IllegalStateException(query, e);
         }
     }
 
-    private Optional<String> adminValue(String query) {
+    private Optional<String> queryValueAsAdmin(String query) {
         try (var connection = open(ADMIN, ADMIN)) {
-            return value(connection, query);
+            return queryValue(connection, query);
         } catch (SQLException e) {
             throw new IllegalStateException(query, e);
         }
     }
 
-    private static Optional<String> value(Connection connection, String query) throws SQLException {
+    private static Optional<String> queryValue(Connection connection, String query) throws SQLException {
         try (var statement = connection.createStatement();
                 var rows = statement.executeQuery(query)) {
             return rows.next() ? Optional.ofNullable(rows.getString(1)) : Optional.empty();
@@ -272,17 +276,17 @@ public final class RealPostgres implements AutoCloseable {
 
     /** Waits until the standby has replayed everything that this server has written so far. */
     public void awaitReplayed(RealPostgres standby) {
-        var written = adminValue("SELECT pg_current_wal_lsn()").orElseThrow();
+        var written = queryValueAsAdmin("SELECT pg_current_wal_lsn()").orElseThrow();
         await("the standby has replayed " + written)
-                .atMost(FOLLOWS_WITHIN)
-                .pollInterval(POLL)
-                .until(() -> standby.adminValue("SELECT pg_last_wal_replay_lsn() >= '" + written + "'")
+                .atMost(REPLAY_TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> standby.queryValueAsAdmin("SELECT pg_last_wal_replay_lsn() >= '" + written + "'")
                         .equals(Optional.of("t")));
     }
 
     /** Promotes this standby to primary. */
     public void promote() {
-        execute("SELECT pg_promote(true, 60)");
+        executeAsAdmin("SELECT pg_promote(true, 60)");
     }
 
     private Path data() {
@@ -292,11 +296,11 @@ public final class RealPostgres implements AutoCloseable {
     @Override
     public synchronized void close() {
         kill();
-        session.ifPresent(RealPostgres::end);
-        RealCluster.removeBelow(data());
+        session.ifPresent(RealPostgres::closeQuietly);
+        RealCluster.deleteContents(data());
     }
 
-    private static void end(Connection session) {
+    private static void closeQuietly(Connection session) {
         try {
             session.close();
         } catch (SQLException e) {

@@ -20,8 +20,8 @@ import java.util.Optional;
 
 /** A private Redis server on loopback, without persistence. Not thread-safe. */
 public final class RealRedis implements AutoCloseable {
-    private static final Duration STARTS_WITHIN = Duration.ofSeconds(30);
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Path folder;
     private final List<String> options;
@@ -56,12 +56,12 @@ public final class RealRedis implements AutoCloseable {
         var started = ServerProcess.start(command, folder.resolve("redis.log"));
         process = Optional.of(started);
         await("Redis answers")
-                .atMost(STARTS_WITHIN)
+                .atMost(STARTUP_TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> answers(started));
+                .until(() -> isResponding(started));
     }
 
-    private boolean answers(ServerProcess started) {
+    private boolean isResponding(ServerProcess started) {
         if (!started.isRunning()) {
             throw new IllegalStateException("Redis ended:\n" + started.tail());
         }
@@ -78,7 +78,7 @@ public final class RealRedis implements AutoCloseable {
 
     /** Stops the server, which loses its data. */
     public void stop() {
-        process.ifPresent(running -> running.end("TERM"));
+        process.ifPresent(running -> running.stopWith("TERM"));
     }
 
     /** Suspends the server until {@link #resume}. Connections stay open but get no answers. */
@@ -96,12 +96,12 @@ public final class RealRedis implements AutoCloseable {
     }
 
     /** Sets the memory limit in bytes; 0 means unlimited. */
-    public void limit(long bytes) {
+    public void setMemoryLimit(long bytes) {
         command("CONFIG", "SET", "maxmemory", Long.toString(bytes));
     }
 
     /** Returns the total number of keys. */
-    public long keys() {
+    public long keyCount() {
         return Long.parseLong(command("DBSIZE"));
     }
 
@@ -121,21 +121,21 @@ public final class RealRedis implements AutoCloseable {
     /** Runs a command on a new connection and returns its reply, which must be a single value. */
     public String command(String... words) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) ANSWERS_WITHIN.toMillis());
+            socket.setSoTimeout((int) REPLY_TIMEOUT.toMillis());
             var text = new StringBuilder("*" + words.length + "\r\n");
             for (var word : words) {
                 int length = word.getBytes(StandardCharsets.UTF_8).length;
                 text.append('$').append(length).append("\r\n").append(word).append("\r\n");
             }
             socket.getOutputStream().write(text.toString().getBytes(StandardCharsets.UTF_8));
-            return answer(new BufferedInputStream(socket.getInputStream()));
+            return readReply(new BufferedInputStream(socket.getInputStream()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static String answer(InputStream in) throws IOException {
-        var first = line(in);
+    private static String readReply(InputStream in) throws IOException {
+        var first = readLine(in);
         return switch (first.charAt(0)) {
             case '+', ':' -> first.substring(1);
             case '$' ->
@@ -146,7 +146,7 @@ public final class RealRedis implements AutoCloseable {
         };
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         var text = new StringBuilder();
         for (int next = in.read(); next != '\r'; next = in.read()) {
             if (next < 0) {
@@ -161,6 +161,6 @@ public final class RealRedis implements AutoCloseable {
     @Override
     public void close() {
         process.ifPresent(ServerProcess::kill);
-        RealCluster.removeBelow(folder);
+        RealCluster.deleteContents(folder);
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** A server process whose output goes to a file. It is killed when this JVM exits. Thread-safe. */
 public final class ServerProcess {
-    private static final Duration ENDS_WITHIN = Duration.ofSeconds(60);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
     private static final Set<ServerProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
@@ -90,7 +90,7 @@ public final class ServerProcess {
     }
 
     /** Sends the signal and waits until the process has exited. */
-    public void end(String signal) {
+    public void stopWith(String signal) {
         if (isRunning()) {
             signal(signal);
         }
@@ -109,11 +109,11 @@ public final class ServerProcess {
 
     private void awaitEnd(ProcessHandle handle) {
         try {
-            handle.onExit().get(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            handle.onExit().get(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException(handle.info() + " did not end within " + ENDS_WITHIN + ":\n" + tail(), e);
+            throw new IllegalStateException(handle.info() + " did not end within " + EXIT_TIMEOUT + ":\n" + tail(), e);
         }
     }
 

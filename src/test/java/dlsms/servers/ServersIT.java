@@ -29,7 +29,7 @@ class ServersIT {
             write(primary, "INSERT INTO t VALUES (1)");
             primary.kill();
             primary.launch();
-            assertThat(primary.value("SELECT n FROM t")).contains("1");
+            assertThat(primary.queryValue("SELECT n FROM t")).contains("1");
 
             try (var standby = primary.standby(primary.port())) {
                 write(primary, "INSERT INTO t VALUES (2)");
@@ -40,7 +40,7 @@ class ServersIT {
                 assertThat(primary.isRunning()).isFalse();
                 standby.promote();
                 write(standby, "INSERT INTO t VALUES (3)");
-                assertThat(standby.value("SELECT string_agg(n::text, ' ' ORDER BY n) FROM t"))
+                assertThat(standby.queryValue("SELECT string_agg(n::text, ' ' ORDER BY n) FROM t"))
                         .contains("1 2 3");
             }
         }
@@ -57,7 +57,7 @@ class ServersIT {
     void redisCanBePausedFilledAndEmptied() {
         try (var redis = RealRedis.start("servers")) {
             assertThat(redis.command("SET", "k", "v")).isEqualTo("OK");
-            assertThat(redis.keys()).isEqualTo(1);
+            assertThat(redis.keyCount()).isEqualTo(1);
             redis.pause();
             var answer = CompletableFuture.supplyAsync(() -> redis.command("GET", "k"), Thread::startVirtualThread);
             assertThat(answer.completeOnTimeout("nothing", 300, TimeUnit.MILLISECONDS))
@@ -65,11 +65,11 @@ class ServersIT {
                     .isEqualTo("nothing");
             redis.resume();
             assertThat(redis.command("GET", "k")).isEqualTo("v");
-            redis.limit(1);
+            redis.setMemoryLimit(1);
             assertThatThrownBy(() -> redis.command("SET", "l", "v")).hasMessageContaining("OOM");
-            redis.limit(0);
+            redis.setMemoryLimit(0);
             redis.flush();
-            assertThat(redis.keys()).isZero();
+            assertThat(redis.keyCount()).isZero();
             redis.stop();
             assertThat(redis.isRunning()).isFalse();
         }
@@ -83,7 +83,7 @@ class ServersIT {
             socket.setSoTimeout((int) SOON.toMillis());
             assertThat(ping(socket)).isEqualTo("+PONG\r\n");
 
-            var held = relay.holdAfter(TcpRelay.Way.TO_CLIENT, 3);
+            var held = relay.holdAfter(TcpRelay.Direction.TO_CLIENT, 3);
             send(socket);
             assertThat(read(socket, 3)).isEqualTo("+PO");
             assertThat(held).succeedsWithin(SOON);

@@ -19,18 +19,18 @@ import java.util.function.Consumer;
  * release, even if their sender has died. Thread-safe.
  */
 public final class TcpRelay implements AutoCloseable {
-    private static final int PIECE_BYTES_MAX = 16 << 10;
+    private static final int CHUNK_BYTES_MAX = 16 << 10;
 
     private final int target;
     private final ServerSocket listener;
     private final Gate toServer = new Gate();
     private final Gate toClient = new Gate();
-    private final Set<Line> lines = ConcurrentHashMap.newKeySet();
+    private final Set<RelayedConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean cut;
     private volatile Duration delay = Duration.ZERO;
 
     /** The direction of the traffic. */
-    public enum Way {
+    public enum Direction {
         TO_SERVER,
         TO_CLIENT
     }
@@ -76,8 +76,8 @@ public final class TcpRelay implements AutoCloseable {
             return;
         }
         try {
-            var line = new Line(client, new Socket(InetAddress.getLoopbackAddress(), target));
-            lines.add(line);
+            var line = new RelayedConnection(client, new Socket(InetAddress.getLoopbackAddress(), target));
+            connections.add(line);
             if (cut || listener.isClosed()) {
                 line.close();
             } else {
@@ -90,23 +90,23 @@ public final class TcpRelay implements AutoCloseable {
     }
 
     /** Holds all traffic in one direction. Connections stay open, so neither side notices. */
-    public void hold(Way way) {
+    public void hold(Direction way) {
         gate(way).close();
     }
 
     /** Holds the traffic after {@code bytes} more bytes over all connections. The future completes at that point. */
-    public CompletableFuture<Void> holdAfter(Way way, long bytes) {
+    public CompletableFuture<Void> holdAfter(Direction way, long bytes) {
         return gate(way).closeAfter(bytes);
     }
 
     /** Releases both directions and delivers the held bytes. */
     public void release() {
-        gate(Way.TO_SERVER).open();
-        gate(Way.TO_CLIENT).open();
+        gate(Direction.TO_SERVER).open();
+        gate(Direction.TO_CLIENT).open();
     }
 
-    private Gate gate(Way way) {
-        return way == Way.TO_SERVER ? toServer : toClient;
+    private Gate gate(Direction way) {
+        return way == Direction.TO_SERVER ? toServer : toClient;
     }
 
     /** Delays each chunk of data in both directions. Zero turns the delay off. */
@@ -126,7 +126,7 @@ public final class TcpRelay implements AutoCloseable {
 
     /** Resets all connections but accepts new ones. Held bytes are lost. */
     public void drop() {
-        List.copyOf(lines).forEach(Line::close);
+        List.copyOf(connections).forEach(RelayedConnection::close);
     }
 
     @Override
@@ -157,13 +157,13 @@ public final class TcpRelay implements AutoCloseable {
         }
     }
 
-    private final class Line {
+    private final class RelayedConnection {
         private final Socket client;
         private final Socket server;
         private final Thread requests;
         private final Thread answers;
 
-        private Line(Socket client, Socket server) {
+        private RelayedConnection(Socket client, Socket server) {
             this.client = client;
             this.server = server;
             this.requests = Thread.ofVirtual().unstarted(() -> pump(client, server, toServer));
@@ -178,7 +178,7 @@ public final class TcpRelay implements AutoCloseable {
         }
 
         private void pump(Socket from, Socket to, Gate gate) {
-            var piece = new byte[PIECE_BYTES_MAX];
+            var piece = new byte[CHUNK_BYTES_MAX];
             try {
                 var in = from.getInputStream();
                 for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
@@ -206,7 +206,7 @@ public final class TcpRelay implements AutoCloseable {
         }
 
         private void end(Consumer<Socket> each) {
-            if (lines.remove(this)) {
+            if (connections.remove(this)) {
                 each.accept(client);
                 each.accept(server);
                 requests.interrupt();

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.codec.CommandCodec;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.Peers;
@@ -18,7 +18,7 @@ import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
-import dlsms.feature.cluster.Operations;
+import dlsms.feature.cluster.WriteProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -45,20 +45,20 @@ class ForwardingTest {
     private static final ProposalOutcome LINK_BROKE = new ProposalOutcome.Unknown("the link broke");
     private static final ProposalOutcome NOT_TAKEN = new ProposalOutcome.Refused("it no longer leads");
     private static final ProposalOutcome DONE =
-            new AppliedProposal(PLACE, new SeatAnswer(new Outcome.Executed("x"), PLACE));
+            new AppliedProposal(PLACE, new CommandAnswer(new Outcome.Executed("x"), PLACE));
 
     @TempDir
     private Path folder;
 
     private final FarLeader leader = new FarLeader();
     private final ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor();
-    private OneNode one;
+    private TestNode one;
 
     @BeforeEach
     void start() {
-        one = OneNode.amongThree(folder, leader);
+        one = TestNode.oneOfThree(folder, leader);
         var heartbeat = new Message.Append(1, LogPosition.NONE, 0, List.of(), 0, 0);
-        heart.scheduleAtFixedRate(() -> one.node().received(LEADER, heartbeat), 0, 10, TimeUnit.MILLISECONDS);
+        heart.scheduleAtFixedRate(() -> one.node().receive(LEADER, heartbeat), 0, 10, TimeUnit.MILLISECONDS);
         await().until(() -> one.node().leader().isPresent());
     }
 
@@ -72,7 +72,7 @@ class ForwardingTest {
     void commandNotAcceptedByTheLeaderIsRetried() {
         leader.will(NOT_TAKEN, NOT_TAKEN, DONE);
 
-        assertThat(submit("")).isEqualTo(new Result.Ok<>(new Operations.Executed("x", 7, 1, "n2"), 7));
+        assertThat(submit("")).isEqualTo(new Result.Ok<>(new WriteProbe.Executed("x", 7, 1, "n2"), 7));
         assertThat(leader.forwarded).hasSize(3);
     }
 
@@ -119,7 +119,7 @@ class ForwardingTest {
         leader.will(LINK_BROKE);
         leader.andThenAlways(NOT_TAKEN);
         var call = new Call(STAFF, "probe-4", Duration.ofMillis(500), Call.Freshness.LINEARIZABLE);
-        assertThat(one.upkeep.operations().submit(call, "x", "").join())
+        assertThat(one.upkeep.probe().submit(call, "x", "").join())
                 .isInstanceOfSatisfying(
                         Result.Failed.class,
                         failed -> assertThat(failed.failure())
@@ -128,9 +128,9 @@ class ForwardingTest {
                                         why -> assertThat(why.reason()).isEqualTo(unknown)));
     }
 
-    private Result<Operations.Executed> submit(String requestId) {
+    private Result<WriteProbe.Executed> submit(String requestId) {
         var call = new Call(STAFF, requestId, Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        return one.upkeep.operations().submit(call, "x", "").join();
+        return one.upkeep.probe().submit(call, "x", "").join();
     }
 
     /** A fake leader that returns scripted outcomes in order. */
@@ -170,6 +170,6 @@ class ForwardingTest {
         public void sendSnapshot(NodeId to) {}
 
         @Override
-        public void members(Membership membership) {}
+        public void updateMembers(Membership membership) {}
     }
 }

@@ -2,13 +2,13 @@ package dlsms.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Policy;
+import dlsms.core.statemachine.LibraryMachine;
+import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.MemoryLogStore;
-import dlsms.core.storage.MemorySeatRecords;
 import dlsms.core.storage.NewestLevel;
-import dlsms.engine.node.HeldIo;
-import dlsms.engine.node.NoDisk;
+import dlsms.engine.node.ManualIoThread;
+import dlsms.engine.node.NoOpDisk;
 import dlsms.engine.node.Node;
 import dlsms.engine.node.NodePorts;
 import dlsms.engine.node.NodeSettings;
@@ -27,13 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests on which thread the callbacks of a response run. */
 class GatewayTest {
 
-    private final HeldIo io = new HeldIo();
-    private final SeatMachine machine = new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT);
+    private final ManualIoThread io = new ManualIoThread();
+    private final LibraryMachine machine =
+            new LibraryMachine(NewestLevel.in(new MemoryLibraryRecords()), Policy.DEFAULT);
     private final NodeId self = new NodeId("n1");
     private final Node node = Node.simulated(
             NodeSettings.of(new RaftSettings(self, new TreeSet<>(List.of(self)), 4, 1, RaftSettings.Limits.DEFAULT)),
             new NodePorts(
-                    new MemoryLogStore(), new NoDisk(), machine, new OneNode.NobodyElse(), new MovableClock(), io),
+                    new MemoryLogStore(),
+                    new NoOpDisk(),
+                    machine,
+                    new TestNode.SilentPeers(),
+                    new AdjustableClock(),
+                    io),
             new SplittableRandom(1));
     private final Gateway gateway = new Gateway(node, machine);
 
@@ -47,31 +53,31 @@ class GatewayTest {
     @Test
     void callbackMovesToTheIoThreadIfAnotherThreadCompletesTheFuture() {
         var answer = new CompletableFuture<String>();
-        var followed = gateway.onIo(answer).thenApply(text -> text + " heard");
+        var followed = gateway.onIoThread(answer).thenApply(text -> text + " heard");
         answer.complete("given up");
         assertThat(followed).isNotDone();
-        io.run();
+        io.runQueued();
         assertThat(followed.join()).isEqualTo("given up heard");
     }
 
     @Test
     void callbackRunsImmediatelyIfTheIoThreadCompletesTheFuture() {
-        io.begin();
+        io.bindToCurrentThread();
         var answer = new CompletableFuture<String>();
-        var followed = gateway.onIo(answer);
+        var followed = gateway.onIoThread(answer);
         answer.complete("applied");
         assertThat(followed).isCompletedWithValue("applied");
-        assertThat(io.waiting()).isZero();
+        assertThat(io.queuedTasks()).isZero();
     }
 
     /** A node that has forwarded a write may not have applied it yet. */
     @Test
     void writeThatCannotBeReadBackHasAnUnknownOutcome(@TempDir Path folder) {
-        try (var one = OneNode.empty(folder)) {
+        try (var one = TestNode.empty(folder)) {
             var written = new Result.Ok<>("a reservation", 1_000_000);
             var call = Call.bySystem("", Duration.ofMillis(50));
             var answer = one.gateway
-                    .readAfter(call, written, (state, value) -> value)
+                    .readAfterWrite(call, written, (state, value) -> value)
                     .join();
             assertThat(Problem.of(((Result.Failed<String>) answer).failure()).reason())
                     .isEqualTo("OUTCOME_UNKNOWN");
@@ -81,7 +87,7 @@ class GatewayTest {
     @Test
     void exceptionIsPropagatedToTheCallback() {
         var answer = new CompletableFuture<String>();
-        var followed = gateway.onIo(answer);
+        var followed = gateway.onIoThread(answer);
         answer.completeExceptionally(new IllegalStateException("a bug"));
         assertThat(followed).isCompletedExceptionally();
     }

@@ -3,67 +3,69 @@ package dlsms.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.engine.node.NodeHealth;
-import dlsms.engine.node.NodeHealth.Part;
-import dlsms.service.Readiness.Lack;
+import dlsms.engine.node.NodeHealth.MemberStatus;
+import dlsms.service.Readiness.NotReadyReason;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class ReadinessTest {
 
-    private static final NodeHealth GOOD = new NodeHealth(false, false, true, 0, Part.VOTES);
+    private static final NodeHealth GOOD = new NodeHealth(false, false, true, 0, MemberStatus.VOTES);
 
     private final AtomicReference<NodeHealth> standing = new AtomicReference<>(GOOD);
     private final Readiness readiness = new Readiness(standing::get);
 
-    private void assertLacks(Lack lack, NodeHealth now) {
+    private void assertLacks(NotReadyReason lack, NodeHealth now) {
         standing.set(now);
-        assertThat(readiness.lacks()).contains(lack);
+        assertThat(readiness.notReadyReason()).contains(lack);
     }
 
     @Test
     void upToDateVoterWithALeaderIsReady() {
-        assertThat(readiness.lacks()).isEmpty();
+        assertThat(readiness.notReadyReason()).isEmpty();
     }
 
     @Test
     void learnerIsReadyWithoutAVote() {
-        standing.set(new NodeHealth(false, false, true, 0, Part.LEARNS));
+        standing.set(new NodeHealth(false, false, true, 0, MemberStatus.LEARNS));
 
-        assertThat(readiness.lacks()).isEmpty();
+        assertThat(readiness.notReadyReason()).isEmpty();
     }
 
     @Test
     void readinessNamesTheMissingCondition() {
-        assertLacks(Lack.LOOP, new NodeHealth(true, true, true, 0, Part.VOTES));
-        assertLacks(Lack.DISK, new NodeHealth(false, true, true, 0, Part.VOTES));
-        assertLacks(Lack.MEMBERSHIP, new NodeHealth(false, false, false, 0, Part.OUTSIDE));
-        assertLacks(Lack.LEADER, new NodeHealth(false, false, false, 0, Part.VOTES));
-        assertLacks(Lack.VOTE, new NodeHealth(false, false, true, 0, Part.RETURNS));
+        assertLacks(NotReadyReason.LOOP, new NodeHealth(true, true, true, 0, MemberStatus.VOTES));
+        assertLacks(NotReadyReason.DISK, new NodeHealth(false, true, true, 0, MemberStatus.VOTES));
+        assertLacks(NotReadyReason.MEMBERSHIP, new NodeHealth(false, false, false, 0, MemberStatus.OUTSIDE));
+        assertLacks(NotReadyReason.LEADER, new NodeHealth(false, false, false, 0, MemberStatus.VOTES));
+        assertLacks(NotReadyReason.VOTE, new NodeHealth(false, false, true, 0, MemberStatus.RETURNS));
     }
 
     @Test
     void nodeIsReadyUpToTheLagLimit() {
-        standing.set(new NodeHealth(false, false, true, Readiness.BEHIND_ENTRIES_MAX, Part.VOTES));
-        assertThat(readiness.lacks()).isEmpty();
+        standing.set(new NodeHealth(false, false, true, Readiness.LAG_ENTRIES_MAX, MemberStatus.VOTES));
+        assertThat(readiness.notReadyReason()).isEmpty();
 
-        assertLacks(Lack.LOG, new NodeHealth(false, false, true, Readiness.BEHIND_ENTRIES_MAX + 1, Part.VOTES));
+        assertLacks(
+                NotReadyReason.LOG,
+                new NodeHealth(false, false, true, Readiness.LAG_ENTRIES_MAX + 1, MemberStatus.VOTES));
     }
 
     @Test
     void registeredConditionsAffectReadiness() {
         var missing = new AtomicBoolean(true);
-        readiness.watch(Lack.ACCOUNTS, missing::get);
+        readiness.addCondition(NotReadyReason.ACCOUNTS, missing::get);
 
-        assertThat(readiness.lacks()).contains(Lack.ACCOUNTS);
+        assertThat(readiness.notReadyReason()).contains(NotReadyReason.ACCOUNTS);
         missing.set(false);
-        assertThat(readiness.lacks()).isEmpty();
+        assertThat(readiness.notReadyReason()).isEmpty();
     }
 
     @Test
     void stoppingNodeIsNotReady() {
         readiness.stopping();
 
-        assertThat(readiness.lacks()).contains(Lack.STOPPING);
+        assertThat(readiness.notReadyReason()).contains(NotReadyReason.STOPPING);
     }
 }

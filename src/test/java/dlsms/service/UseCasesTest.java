@@ -3,16 +3,16 @@ package dlsms.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Times;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Times;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.feature.seats.Seats;
 import java.nio.file.Path;
@@ -36,11 +36,11 @@ class UseCasesTest {
     @TempDir
     private Path folder;
 
-    private OneNode one;
+    private TestNode one;
 
     @BeforeEach
     void start() {
-        one = OneNode.withSampleData(folder);
+        one = TestNode.withSampleData(folder);
     }
 
     @AfterEach
@@ -67,7 +67,7 @@ class UseCasesTest {
         ok(one.useCases.reservations().cancel(by(ALICE), first));
         ReservationId second = ok(reserve(ALICE, "", 180, 240)).id();
 
-        var details = ok(one.useCases.reservations().ofUser(by(ALICE), ALICE.user(), "", false));
+        var details = ok(one.useCases.reservations().listForUser(by(ALICE), ALICE.user(), "", false));
         assertThat(details).extracting(detail -> detail.reservation().id()).containsExactly(second, first);
         assertThat(details)
                 .extracting(
@@ -77,7 +77,7 @@ class UseCasesTest {
                         .reservation()
                         .status())
                 .isEqualTo(Reservation.Status.CANCELLED);
-        assertThat(ok(one.useCases.reservations().ofUser(by(ALICE), ALICE.user(), "CANCELLED", false)))
+        assertThat(ok(one.useCases.reservations().listForUser(by(ALICE), ALICE.user(), "CANCELLED", false)))
                 .hasSize(1);
     }
 
@@ -89,7 +89,7 @@ class UseCasesTest {
         assertThat(rejection(reservations.get(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(rejection(reservations.cancel(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(rejection(reservations.checkIn(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(rejection(reservations.ofUser(by(BOB), ALICE.user(), "", false)))
+        assertThat(rejection(reservations.listForUser(by(BOB), ALICE.user(), "", false)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(ok(reservations.get(by(STAFF), id)).reservation().user()).isEqualTo(ALICE.user());
     }
@@ -106,13 +106,13 @@ class UseCasesTest {
     @Test
     void seatIsOccupiedFromCheckInUntilTheEnd() {
         ReservationId id = ok(reserve(ALICE, "", 1, 60)).id();
-        one.clock.forward(Duration.ofMinutes(2));
+        one.clock.advance(Duration.ofMinutes(2));
         assertThat(seat().status()).isEqualTo(Seats.Status.AVAILABLE);
         assertThat(seat().available()).isFalse();
 
         ok(one.useCases.reservations().checkIn(by(ALICE), id));
         assertThat(seat().status()).isEqualTo(Seats.Status.OCCUPIED);
-        one.clock.forward(Duration.ofMinutes(60));
+        one.clock.advance(Duration.ofMinutes(60));
         await().until(() -> statusOf(id) == Reservation.Status.COMPLETED);
         assertThat(seat())
                 .extracting(Seats.SeatView::status, Seats.SeatView::available)
@@ -122,11 +122,11 @@ class UseCasesTest {
     @Test
     void noShowNotifiesTheUserOnTheWaitlist() {
         ReservationId id = ok(reserve(ALICE, "", 1, 60)).id();
-        ok(one.useCases.waitlist().join(by(BOB), BOB.user(), new Waitlist.Wish(Optional.of(SEAT), "", "")));
-        one.clock.forward(Duration.ofMinutes(17));
+        ok(one.useCases.waitlist().join(by(BOB), BOB.user(), new Waitlist.JoinRequest(Optional.of(SEAT), "", "")));
+        one.clock.advance(Duration.ofMinutes(17));
 
         await().until(() -> statusOf(id) == Reservation.Status.NO_SHOW);
-        assertThat(ok(one.useCases.waitlist().ofUser(by(BOB), BOB.user())))
+        assertThat(ok(one.useCases.waitlist().listForUser(by(BOB), BOB.user())))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.notified()).isPresent());
     }
@@ -146,9 +146,9 @@ class UseCasesTest {
 
     @Test
     void probeOperationReturnsItsLogIndexAndLeader() {
-        var executed = ok(one.upkeep.operations().submit(by(STAFF, "probe-1"), "hello", "test"));
-        var again = ok(one.upkeep.operations().submit(by(STAFF, "probe-1"), "hello", "test"));
-        var noop = ok(one.upkeep.operations().submit(by(STAFF), "", ""));
+        var executed = ok(one.upkeep.probe().submit(by(STAFF, "probe-1"), "hello", "test"));
+        var again = ok(one.upkeep.probe().submit(by(STAFF, "probe-1"), "hello", "test"));
+        var noop = ok(one.upkeep.probe().submit(by(STAFF), "", ""));
 
         assertThat(executed.text()).isEqualTo("hello");
         assertThat(executed.leader()).isEqualTo("n1");
@@ -159,7 +159,7 @@ class UseCasesTest {
 
     @Test
     void operatorsCanReadTheNodeStatusAndTheLog() {
-        ok(one.upkeep.operations().submit(by(STAFF), "hello", "test"));
+        ok(one.upkeep.probe().submit(by(STAFF), "hello", "test"));
         var status = ok(one.upkeep.cluster().status(by(STAFF), true));
         var lines = ok(one.upkeep.cluster().tail(1_000));
 
@@ -167,9 +167,9 @@ class UseCasesTest {
         assertThat(status.leader()).isEqualTo("n1");
         assertThat(status.clusterId()).hasSize(16);
         assertThat(status.state().hash()).isPresent();
-        assertThat(status.work().syncs()).isPositive();
+        assertThat(status.counters().syncs()).isPositive();
         assertThat(lines).hasSize((int) status.log().lastIndex());
-        assertThat(lines.getLast().chain()).isEqualTo(status.log().hash());
+        assertThat(lines.getLast().chainHash()).isEqualTo(status.log().hash());
         assertThat(lines.getLast().text()).contains("hello");
         assertThat(lines).noneMatch(line -> line.text().contains("$2b$"));
         assertThat(ok(one.upkeep.cluster().tail(2))).isEqualTo(lines.subList(lines.size() - 2, lines.size()));
@@ -177,7 +177,7 @@ class UseCasesTest {
 
     @Test
     void seatCreatedInMaintenanceModeIsNeverAvailable() {
-        var command = new SeatCommand.AddSeat("Main Library", "Attic", true, true, true);
+        var command = new LibraryCommand.AddSeat("Main Library", "Attic", true, true, true);
         var added = ok(one.useCases.seats().add(by(STAFF), command));
         var filter = new Seats.Filter("", "Attic", Optional.empty(), Optional.empty(), false, List.of(), false);
         var found = ok(one.useCases.seats().find(by(ALICE), filter, "", ""));

@@ -2,10 +2,10 @@ package dlsms.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.cluster.NodeStatus;
 import dlsms.feature.seats.Seats;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class WithoutQuorumTest {
 
     @Test
     void writesAndReadsFailAtTheirDeadlineWithAReason() {
-        try (var one = OneNode.withoutQuorum(folder)) {
+        try (var one = TestNode.withoutQuorum(folder)) {
             var patient = new Call(STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE);
             var earlier = one.useCases.reservations().cancel(patient, new ReservationId(2));
             var write = one.useCases.reservations().cancel(CALL, new ReservationId(1));
@@ -35,14 +35,14 @@ class WithoutQuorumTest {
             assertThat(reason(write.join())).isEqualTo(Failure.Reason.NO_LEADER);
             assertThat(reason(read.join())).isEqualTo(Failure.Reason.NOT_CONFIRMED);
             assertThat(earlier).as("each call has its own deadline").isNotDone();
-            assertThat(one.gateway.readiness().lacks()).contains(Readiness.Lack.LEADER);
+            assertThat(one.gateway.readiness().notReadyReason()).contains(Readiness.NotReadyReason.LEADER);
             assertThat(one.secrets().get()).isEmpty();
         }
     }
 
     @Test
     void callsFailImmediatelyIfNoMajorityIsReachable() {
-        try (var one = OneNode.amongThree(folder, new OneNode.NobodyElse(false))) {
+        try (var one = TestNode.oneOfThree(folder, new TestNode.SilentPeers(false))) {
             var patient = new Call(STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE);
             var write = one.useCases.reservations().cancel(patient, new ReservationId(1));
             var read = one.useCases.seats().branches(patient);
@@ -52,13 +52,14 @@ class WithoutQuorumTest {
             assertThat(write.orTimeout(1, TimeUnit.MINUTES).join()).isEqualTo(expected);
             assertThat(read.orTimeout(1, TimeUnit.MINUTES).join()).isEqualTo(expected);
             assertThat(one.upkeep.members().remove(patient, "n3").join()).isEqualTo(expected);
-            assertThat(one.upkeep.cluster().transfer(patient, "").join()).isEqualTo(expected);
+            assertThat(one.upkeep.cluster().transferLeadership(patient, "").join())
+                    .isEqualTo(expected);
         }
     }
 
     @Test
     void staleReadsAndStatusWorkWithoutALeader() {
-        try (var one = OneNode.withoutQuorum(folder)) {
+        try (var one = TestNode.withoutQuorum(folder)) {
             var stale = new Call(STAFF, "", Duration.ofSeconds(5), new Call.Freshness(true, 0));
             var filter = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
 
@@ -67,7 +68,7 @@ class WithoutQuorumTest {
                     .isInstanceOfSatisfying(
                             Result.Ok.class,
                             ok -> assertThat(((NodeStatus) ok.value()).leader()).isEmpty());
-            assertThat(one.upkeep.cluster().transfer(CALL, "").join()).isInstanceOf(Result.Failed.class);
+            assertThat(one.upkeep.cluster().transferLeadership(CALL, "").join()).isInstanceOf(Result.Failed.class);
         }
     }
 

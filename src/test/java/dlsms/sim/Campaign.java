@@ -11,16 +11,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * state, so its outcome does not depend on scheduling.
  */
 final class Campaign {
-    private static final Duration PROGRESS = Duration.ofSeconds(30);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(30);
 
     /** A run that failed. */
     record Failure(Scenario scenario, Throwable cause) {}
 
     private final Options options;
-    private final Tally tally = new Tally();
+    private final CampaignStatistics statistics = new CampaignStatistics();
     private final AtomicLong nextSeed;
     private final long startNanos = System.nanoTime();
-    private long shownNanos = startNanos;
+    private long lastProgressNanos = startNanos;
     private Optional<Failure> failure = Optional.empty();
 
     Campaign(Options options) {
@@ -28,11 +28,11 @@ final class Campaign {
         this.nextSeed = new AtomicLong(options.fromSeed());
     }
 
-    Tally tally() {
-        return tally;
+    CampaignStatistics statistics() {
+        return statistics;
     }
 
-    Duration taken() {
+    Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
@@ -49,37 +49,38 @@ final class Campaign {
     }
 
     private void runSeeds() {
-        while (goesOn()) {
+        while (shouldContinue()) {
             long seed = nextSeed.getAndIncrement();
             if (seed > options.toSeed()) {
                 return;
             }
             Scenario scenario = options.scenario(seed);
             try {
-                held(Simulation.run(scenario, options.showsLog() ? System.out::println : line -> {}));
+                recordSuccess(Simulation.run(scenario, options.showsLog() ? System.out::println : line -> {}));
             } catch (Throwable e) {
-                failed(new Failure(scenario, e));
+                recordFailure(new Failure(scenario, e));
             }
         }
     }
 
-    private synchronized boolean goesOn() {
-        boolean late =
-                options.lasting().filter(most -> taken().compareTo(most) >= 0).isPresent();
+    private synchronized boolean shouldContinue() {
+        boolean late = options.duration()
+                .filter(most -> elapsed().compareTo(most) >= 0)
+                .isPresent();
         return failure.isEmpty() && !late;
     }
 
-    private synchronized void held(Report report) {
-        tally.add(report);
-        if (options.lasting().isEmpty()) {
+    private synchronized void recordSuccess(Report report) {
+        statistics.add(report);
+        if (options.duration().isEmpty()) {
             System.out.println(report);
-        } else if (System.nanoTime() - shownNanos > PROGRESS.toNanos()) {
-            shownNanos = System.nanoTime();
-            System.out.println(tally.line(taken()));
+        } else if (System.nanoTime() - lastProgressNanos > PROGRESS_INTERVAL.toNanos()) {
+            lastProgressNanos = System.nanoTime();
+            System.out.println(statistics.summaryLine(elapsed()));
         }
     }
 
-    private synchronized void failed(Failure next) {
+    private synchronized void recordFailure(Failure next) {
         boolean lower = failure.filter(
                         known -> known.scenario().seed() < next.scenario().seed())
                 .isEmpty();

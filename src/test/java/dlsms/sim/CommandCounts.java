@@ -1,17 +1,17 @@
 package dlsms.sim;
 
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts commands by class. Every class that {@link SeatCommand} permits has a count, even if it is zero. */
+/** Counts commands by class. Every class that {@link LibraryCommand} permits has a count, even if it is zero. */
 final class CommandCounts {
 
     private static final List<String> NAMES =
-            leaves(SeatCommand.class).distinct().map(Class::getSimpleName).toList();
+            leaves(LibraryCommand.class).distinct().map(Class::getSimpleName).toList();
 
     private final SortedMap<String, Long> counts = new TreeMap<>();
 
@@ -29,7 +29,7 @@ final class CommandCounts {
                 : Stream.of(type);
     }
 
-    void add(SeatCommand command) {
+    void add(LibraryCommand command) {
         counts.merge(command.getClass().getSimpleName(), 1L, Long::sum);
     }
 

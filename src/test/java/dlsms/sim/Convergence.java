@@ -12,17 +12,17 @@ final class Convergence {
         this.healed = healed;
     }
 
-    boolean holds() {
+    boolean isReached() {
         Optional<SimulatedNode> leader = leader();
         return leader.isPresent()
                 && members().stream()
                         .allMatch(node -> node.isUp()
-                                && node.standing().hasSettledWith(leader.get().standing()));
+                                && node.observe().hasConvergedWith(leader.get().observe()));
     }
 
     private Optional<SimulatedNode> leader() {
         List<SimulatedNode> leaders = healed.stream()
-                .filter(node -> node.isUp() && node.standing().leads())
+                .filter(node -> node.isUp() && node.observe().isLeader())
                 .toList();
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
@@ -30,14 +30,14 @@ final class Convergence {
     /** Returns the members according to the leader, or an empty list if there is no leader. */
     List<SimulatedNode> members() {
         Membership members = leader().map(
-                        node -> node.standing().status().membership().membership())
+                        node -> node.observe().status().membership().membership())
                 .orElse(Membership.NONE);
         return healed.stream().filter(node -> members.contains(node.id())).toList();
     }
 
-    List<String> standings() {
+    List<String> describeNodes() {
         return healed.stream()
-                .map(node -> node.isUp() ? node.standing().toString() : node.id() + " is down")
+                .map(node -> node.isUp() ? node.observe().toString() : node.id() + " is down")
                 .toList();
     }
 }

@@ -6,21 +6,21 @@ import java.util.EnumSet;
 final class CrashPlan {
     private final EnumSet<CrashPoint> planned = EnumSet.noneOf(CrashPoint.class);
 
-    void at(CrashPoint point) {
+    void add(CrashPoint point) {
         planned.add(point);
     }
 
-    void forget() {
+    void clear() {
         planned.clear();
     }
 
-    boolean isAt(CrashPoint point) {
+    boolean isPlanned(CrashPoint point) {
         return planned.contains(point);
     }
 
     /** @throws SimulatedCrash if a crash is planned at this point */
-    void pass(CrashPoint point) {
-        if (isAt(point)) {
+    void crashIfPlanned(CrashPoint point) {
+        if (isPlanned(point)) {
             throw new SimulatedCrash(point);
         }
     }

@@ -19,8 +19,8 @@ enum CrashPoint {
     /** After applying all entries, before answering any client. */
     AFTER_APPLY;
 
-    static final List<CrashPoint> IN_AN_INSTALL = List.of(INSTALL_LOST, INSTALL_KEPT);
-    static final List<CrashPoint> IN_EVERY_TURN =
+    static final List<CrashPoint> INSTALL_POINTS = List.of(INSTALL_LOST, INSTALL_KEPT);
+    static final List<CrashPoint> TURN_POINTS =
             List.of(LOG_WRITE_LOST, LOG_WRITE_KEPT, AMONG_PROMISES, BEFORE_APPLY, AFTER_APPLY);
 
     /** Returns the fault that a crash at this point is counted as. */

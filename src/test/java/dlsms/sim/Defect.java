@@ -13,12 +13,12 @@ interface Defect {
     Defect NONE = new Defect() {};
 
     /** Alters the state that a node recovers from its disk at startup. */
-    default RecoveredState restored(NodeId node, RecoveredState restored) {
+    default RecoveredState onRestore(NodeId node, RecoveredState restored) {
         return restored;
     }
 
     /** Alters a log write before it reaches the disk. */
-    default LogWrite writing(NodeId node, LogWrite write) {
+    default LogWrite onWrite(NodeId node, LogWrite write) {
         return write;
     }
 
@@ -28,47 +28,47 @@ interface Defect {
     }
 
     /** Alters a message on delivery. */
-    default Envelope arriving(NodeId from, Envelope envelope) {
+    default Envelope onMessage(NodeId from, Envelope envelope) {
         return envelope;
     }
 
     /** Alters a snapshot that a node sends. */
-    default SimulatedSnapshot sent(SimulatedSnapshot snapshot) {
+    default SimulatedSnapshot onSnapshotSend(SimulatedSnapshot snapshot) {
         return snapshot;
     }
 
     /** Returns whether a node replaces its own log with a snapshot that it sends. */
-    default boolean installsWhatItSends() {
+    default boolean installsOwnSnapshot() {
         return false;
     }
 
     /** Alters the committed entries before the state machine applies them. */
-    default List<LogEntry> committed(NodeId node, List<LogEntry> committed) {
+    default List<LogEntry> onCommit(NodeId node, List<LogEntry> committed) {
         return committed;
     }
 
     /** Returns whether nodes withhold their clock readings, so that each leader uses only its own clock. */
-    default boolean clocksAreSecret() {
+    default boolean withholdsClockReadings() {
         return false;
     }
 
     /** Returns whether nodes never answer their clients. */
-    default boolean answersNobody() {
+    default boolean dropsAnswers() {
         return false;
     }
 
     /** Alters the outcome of a proposal before the client gets it. */
-    default ProposalOutcome answering(ProposalOutcome result) {
+    default ProposalOutcome onAnswer(ProposalOutcome result) {
         return result;
     }
 
     /** Alters the consistency level at which a linearizable read is served. */
-    default ReadLevel level(ReadLevel level) {
+    default ReadLevel onRead(ReadLevel level) {
         return level;
     }
 
     /** Alters the node state that the invariants observe after a turn. */
-    default NodeObservation standing(NodeObservation standing) {
+    default NodeObservation onObservation(NodeObservation standing) {
         return standing;
     }
 }

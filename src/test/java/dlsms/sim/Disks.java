@@ -31,30 +31,30 @@ final class Disks {
     }
 
     /** Returns the node's current and lost disks. The leader tells them apart by their disk numbers. */
-    Stream<SimulatedDisk> everOf(NodeId node) {
+    Stream<SimulatedDisk> allOf(NodeId node) {
         return byNumber.values().stream().filter(disk -> disk.node().equals(node));
     }
 
     /** Returns the disk that a membership entry refers to. */
-    Optional<SimulatedDisk> named(Member member) {
+    Optional<SimulatedDisk> ofMember(Member member) {
         return member.disk() == 0 ? Optional.of(of(member.id())) : Optional.ofNullable(byNumber.get(member.disk()));
     }
 
     /** Returns whether at least half of the voters have this rolling hash at {@code index}. */
-    boolean keep(Membership membership, long index, long chain) {
-        return 2 * lacking(membership, index, chain) <= membership.voters().size();
+    boolean isOnAtLeastHalf(Membership membership, long index, long chain) {
+        return 2 * countLacking(membership, index, chain) <= membership.voters().size();
     }
 
     /** Returns whether a majority of the voters has this rolling hash at {@code index}. */
-    boolean hold(Membership membership, long index, long chain) {
-        return 2 * lacking(membership, index, chain) < membership.voters().size();
+    boolean isOnMajority(Membership membership, long index, long chain) {
+        return 2 * countLacking(membership, index, chain) < membership.voters().size();
     }
 
-    private long lacking(Membership membership, long index, long chain) {
+    private long countLacking(Membership membership, long index, long chain) {
         long lacking = 0;
         for (NodeId voter : membership.voters()) {
-            Optional<SimulatedDisk> disk = named(membership.member(voter).orElseThrow());
-            if (disk.isEmpty() || !disk.get().holds(index, chain)) {
+            Optional<SimulatedDisk> disk = ofMember(membership.member(voter).orElseThrow());
+            if (disk.isEmpty() || !disk.get().hasChainAt(index, chain)) {
                 lacking += 1;
             }
         }
@@ -81,7 +81,7 @@ final class Disks {
      * Returns the memberships that may decide an election: the newest in each log, the committed one and the requested
      * ones. Losing a majority of any of them loses the cluster.
      */
-    List<Membership> inPlay(Membership committed) {
+    List<Membership> possibleMemberships(Membership committed) {
         var all = new ArrayList<Membership>();
         all.add(committed);
         all.addAll(pendingMemberships);
@@ -94,7 +94,7 @@ final class Disks {
 
     /** Returns whether every relevant membership keeps a working majority if this node loses its disk. */
     boolean mayLose(NodeId node, Membership committed) {
-        return inPlay(committed).stream().allMatch(each -> {
+        return possibleMemberships(committed).stream().allMatch(each -> {
             long lost = each.members().stream()
                     .filter(member -> member.id().equals(node) || !isIntact(member))
                     .count();
@@ -111,7 +111,7 @@ final class Disks {
     }
 
     /** Returns whether these nodes, with their current disks, form a majority of the membership's voters. */
-    boolean suffice(SortedSet<NodeId> nodes, Membership membership) {
+    boolean isMajority(SortedSet<NodeId> nodes, Membership membership) {
         long able = membership.voters().stream()
                 .filter(nodes::contains)
                 .filter(id -> isIntact(membership.member(id).orElseThrow()))

@@ -12,8 +12,8 @@ final class EventLog {
     private static final int LINES_MAX = 200;
 
     private final Timeline timeline;
-    private final Deque<String> newest = new ArrayDeque<>();
-    private Consumer<String> reader = line -> {};
+    private final Deque<String> recentLines = new ArrayDeque<>();
+    private Consumer<String> listener = line -> {};
     private long hash;
 
     EventLog(Timeline timeline) {
@@ -21,18 +21,18 @@ final class EventLog {
     }
 
     /** Sets a listener that receives all further lines. */
-    void tell(Consumer<String> newReader) {
-        reader = newReader;
+    void setListener(Consumer<String> newReader) {
+        listener = newReader;
     }
 
-    void line(String text) {
+    void add(String text) {
         long micros = timeline.nowMicros();
         hash = (hash * 31 + micros) * 31 + text.hashCode();
         String line = micros / 1000 + "." + String.valueOf(1000 + micros % 1000).substring(1) + " ms  " + text;
-        reader.accept(line);
-        newest.addLast(line);
-        if (newest.size() > LINES_MAX) {
-            newest.removeFirst();
+        listener.accept(line);
+        recentLines.addLast(line);
+        if (recentLines.size() > LINES_MAX) {
+            recentLines.removeFirst();
         }
     }
 
@@ -42,6 +42,6 @@ final class EventLog {
 
     /** Returns the newest lines, oldest first. */
     String text() {
-        return String.join("\n", newest);
+        return String.join("\n", recentLines);
     }
 }

@@ -2,7 +2,7 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,10 +48,10 @@ class EveryCommandTest {
 
     @Test
     void summaryListsCommandsThatWereNeverAccepted() {
-        accepted.add(new SeatCommand.Tick());
+        accepted.add(new LibraryCommand.Tick());
 
-        assertThat(accepted.missing()).contains("LeaveWaitlist", "Remind").doesNotContain("Tick", "OfLoan");
-        assertThat(new Tally().text(Duration.ofSeconds(1)).lines())
+        assertThat(accepted.missing()).contains("LeaveWaitlist", "Remind").doesNotContain("Tick", "LoanScoped");
+        assertThat(new CampaignStatistics().text(Duration.ofSeconds(1)).lines())
                 .containsAll(accepted.byName().keySet().stream()
                         .map(name -> "  " + name + " 0")
                         .toList());

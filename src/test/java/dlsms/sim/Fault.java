@@ -76,7 +76,7 @@ enum Fault {
     SMALL_LIMITS;
 
     /** Returns whether this fault, if enabled, lasts for the whole run. */
-    boolean isOfNature() {
+    boolean isPermanent() {
         return this == CLOCK_RATE || this == SMALL_LIMITS || this == SHORT_LOGS;
     }
 }

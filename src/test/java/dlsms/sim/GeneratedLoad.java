@@ -1,11 +1,11 @@
 package dlsms.sim;
 
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.CommandGenerator;
 import dlsms.core.rules.Library;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -22,20 +22,20 @@ final class GeneratedLoad {
 
     private final World world;
     private final CommandGenerator generator;
-    private final Questions questions;
-    private final Deque<SeatCommand> setup;
+    private final RetryingProposer proposer;
+    private final Deque<LibraryCommand> setup;
     private final int callers;
 
     GeneratedLoad(World world, CommandGenerator generator, RandomGenerator dice) {
         this.world = world;
         this.generator = generator;
-        this.questions = new Questions("generator", world, dice);
+        this.proposer = new RetryingProposer("generator", world, dice);
         this.setup = new ArrayDeque<>(generator.setup());
         // A single caller gets more commands accepted, because each is generated from the state after the previous one.
         this.callers = dice.nextBoolean() ? 1 : dice.nextInt(2, CALLERS_MAX + 1);
         var secret = new byte[32];
         dice.nextBytes(secret);
-        setup.addFirst(new SeatCommand.InitializeCluster(new Cluster("simulated", secret)));
+        setup.addFirst(new LibraryCommand.InitializeCluster(new Cluster("simulated", secret)));
     }
 
     void start() {
@@ -45,12 +45,12 @@ final class GeneratedLoad {
     }
 
     void stop() {
-        questions.stop();
+        proposer.stop();
     }
 
     private void setUp() {
         if (!setup.isEmpty()) {
-            questions.insist(Actor.SYSTEM, setup.poll(), this::setUp);
+            proposer.proposeUntilAnswered(Actor.SYSTEM, setup.poll(), this::setUp);
             return;
         }
         for (int caller = 0; caller < callers; caller++) {
@@ -59,43 +59,43 @@ final class GeneratedLoad {
     }
 
     private void sendNext() {
-        if (!questions.isStopped()) {
-            currentState().ifPresentOrElse(this::send, () -> world.timeline().in(IDLE_MICROS, this::sendNext));
+        if (!proposer.isStopped()) {
+            currentState().ifPresentOrElse(this::send, () -> world.timeline().scheduleIn(IDLE_MICROS, this::sendNext));
         }
     }
 
-    private void send(SeatState state) {
-        CommandGenerator.Drawn drawn = generator.next(state, now());
-        skip(drawn.pause());
+    private void send(LibraryState state) {
+        CommandGenerator.GeneratedCommand drawn = generator.next(state, now());
+        skip(drawn.delay());
         // Like the services, propose nothing that the cluster's level can't store.
-        SeatCommand command = drawn.command().storedAt(state.level());
-        if (command.since().compareTo(state.level()) <= 0) {
-            questions.insist(drawn.actor(), command, this::sendNext);
+        LibraryCommand command = drawn.command().supportedAt(state.level());
+        if (command.requiredLevel().compareTo(state.level()) <= 0) {
+            proposer.proposeUntilAnswered(drawn.actor(), command, this::sendNext);
         } else {
-            world.timeline().in(0, this::sendNext);
+            world.timeline().scheduleIn(0, this::sendNext);
         }
     }
 
     /** Returns the newest state of a running node, if it contains all acknowledged commands. */
-    private Optional<SeatState> currentState() {
+    private Optional<LibraryState> currentState() {
         return world.nodes().values().stream()
                 .filter(SimulatedNode::isUp)
-                .max(Comparator.comparingLong(node -> node.standing().appliedIndex()))
-                .filter(node -> node.standing().appliedIndex()
-                        >= world.invariants().history().floor())
+                .max(Comparator.comparingLong(node -> node.observe().appliedIndex()))
+                .filter(node -> node.observe().appliedIndex()
+                        >= world.invariants().history().minVisibleIndex())
                 .map(SimulatedNode::state);
     }
 
     private void skip(Duration time) {
         if (time.isPositive()) {
-            world.log().line("skip " + time);
+            world.log().add("skip " + time);
             world.invariants().history().time().skip(time);
         }
     }
 
     private Instant now() {
         return world.invariants()
-                .punctuality()
+                .timing()
                 .now()
                 .plus(world.invariants().history().time().skipped());
     }

@@ -12,14 +12,14 @@ import static dlsms.sim.Invariant.WRITE_IN_ORDER;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.statemachine.SeatAnswer;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;
@@ -37,46 +37,46 @@ import java.util.random.RandomGenerator;
 /** Checks the answers that clients received against the entries that the nodes applied. */
 final class History {
     /** @param answer the answer to the first log entry with this request id */
-    private record First(long index, byte[] answer) {}
+    private record FirstAnswer(long index, byte[] answer) {}
 
     /**
      * The result of a read.
      *
-     * @param known whether the read found the reservation that it looked for
+     * @param found whether the read found the reservation that it looked for
      */
-    record Seen(long appliedIndex, long stateHash, boolean known) {}
+    record ReadObservation(long appliedIndex, long stateHash, boolean found) {}
 
     /** Request ids are remembered for a day. The margin covers the differences between the nodes' clocks. */
-    private static final Duration REQUESTS_KEPT = Duration.ofDays(1).minusSeconds(10);
+    private static final Duration REQUEST_ID_RETENTION = Duration.ofDays(1).minusSeconds(10);
 
-    private final Watch watch;
+    private final InvariantChecker checker;
     private final Workload workload;
     private final LibraryTime time = new LibraryTime();
     private final CommandCounts accepted = new CommandCounts();
     private final LibraryInvariants library;
-    private final RegularsLog regulars;
-    private final SortedMap<Long, Integer> answers = new TreeMap<>();
-    private final SortedMap<Long, Long> states = new TreeMap<>();
+    private final PresenceLog presenceLog;
+    private final SortedMap<Long, Integer> answerHashes = new TreeMap<>();
+    private final SortedMap<Long, Long> stateHashes = new TreeMap<>();
     private final NavigableMap<Long, Instant> times = new TreeMap<>();
-    private final SortedMap<String, First> firsts = new TreeMap<>();
+    private final SortedMap<String, FirstAnswer> firstAnswers = new TreeMap<>();
     private final SortedMap<String, Integer> timesApplied = new TreeMap<>();
     private final SortedMap<String, Integer> timesPossible = new TreeMap<>();
     private final SortedMap<ReservationId, Reservation> acknowledged = new TreeMap<>();
-    private final SortedMap<ReservationId, SeatCommand.Reserve> held = new TreeMap<>();
+    private final SortedMap<ReservationId, LibraryCommand.Reserve> held = new TreeMap<>();
     private final SortedMap<ReservationId, Integer> latestOfStay = new TreeMap<>();
-    private long floor;
+    private long minVisibleIndex;
     private long reads;
 
-    History(Watch watch, Workload workload) {
-        this.watch = watch;
+    History(InvariantChecker watch, Workload workload) {
+        this.checker = watch;
         this.workload = workload;
         this.library = new LibraryInvariants(watch);
-        this.regulars = new RegularsLog(watch);
+        this.presenceLog = new PresenceLog(watch);
     }
 
     /** Returns the log index that every operation starting now must observe. */
-    long floor() {
-        return floor;
+    long minVisibleIndex() {
+        return minVisibleIndex;
     }
 
     long writesAcknowledged() {
@@ -87,8 +87,8 @@ final class History {
         return reads;
     }
 
-    SortedMap<String, Long> acceptedOfRegulars() {
-        return regulars.accepted();
+    SortedMap<String, Long> acceptedPresenceCommands() {
+        return presenceLog.accepted();
     }
 
     SortedMap<String, Long> acceptedCommands() {
@@ -100,8 +100,8 @@ final class History {
     }
 
     /** Records and checks entries that a node has applied. */
-    void applied(NodeId node, List<LogEntry> entries, List<AppliedProposal> results) {
-        watch.holds(
+    void recordApplied(NodeId node, List<LogEntry> entries, List<AppliedProposal> results) {
+        checker.check(
                 STATE_MACHINE_SAFETY,
                 entries.stream()
                         .map(LogEntry::position)
@@ -111,30 +111,30 @@ final class History {
         for (int i = 0; i < Math.min(entries.size(), results.size()); i++) {
             byte[] answer = results.get(i).answer().encoded();
             LogEntry entry = entries.get(i);
-            Integer known = answers.putIfAbsent(entry.index(), Arrays.hashCode(answer));
-            watch.holds(
+            Integer known = answerHashes.putIfAbsent(entry.index(), Arrays.hashCode(answer));
+            checker.check(
                     EQUAL_STATES,
                     known == null || known == Arrays.hashCode(answer),
                     () -> node + " answers otherwise to " + entry);
             if (known == null) {
-                regulars.applied(entry, results.get(i).answer());
+                presenceLog.recordApplied(entry, results.get(i).answer());
             }
             if (known == null && entry.kind() == LogEntry.Kind.COMMAND) {
-                appliedFirst(
-                        entry, answer, SeatAnswer.of(results.get(i).answer()).outcome());
+                recordFirstApplication(
+                        entry, answer, CommandAnswer.of(results.get(i).answer()).outcome());
             }
         }
     }
 
-    private void appliedFirst(LogEntry entry, byte[] answer, Outcome outcome) {
+    private void recordFirstApplication(LogEntry entry, byte[] answer, Outcome outcome) {
         Request decoded = CommandCodec.decode(entry.command());
         String request = decoded.requestId();
-        First first = firsts.putIfAbsent(request, new First(entry.index(), answer));
-        watch.holds(
+        FirstAnswer first = firstAnswers.putIfAbsent(request, new FirstAnswer(entry.index(), answer));
+        checker.check(
                 REQUEST_ONCE,
                 first == null
                         || Arrays.equals(first.answer(), answer)
-                        || time.between(first.index(), entry.index()).compareTo(REQUESTS_KEPT) >= 0,
+                        || time.between(first.index(), entry.index()).compareTo(REQUEST_ID_RETENTION) >= 0,
                 () -> request + " was answered at " + first.index() + " and otherwise at " + entry);
         timesApplied.merge(request, 1, Integer::sum);
         if (first == null && !(outcome instanceof Outcome.Rejected)) {
@@ -148,7 +148,7 @@ final class History {
                     .filter(this::isReplaced)
                     .map(Reservation::id)
                     .toList()
-                    .forEach(this::cancelling);
+                    .forEach(this::recordCancellation);
         }
     }
 
@@ -157,46 +157,46 @@ final class History {
     }
 
     /** Checks a node's state after it has reached a new applied index. */
-    void reached(NodeId node, SeatMachine machine) {
+    void checkState(NodeId node, LibraryMachine machine) {
         long index = machine.appliedIndex();
-        SeatState state = machine.state();
+        LibraryState state = machine.state();
         long hash = hashOf(machine);
         var before = times.lowerEntry(index);
         times.put(index, machine.now());
-        watch.holds(
+        checker.check(
                 NEVER_BACK,
                 before == null || !machine.now().isBefore(time.earliest(before.getValue(), before.getKey() + 1, index)),
                 () -> "time in the state of " + node + " goes from " + before + " back to " + machine.now());
-        Long known = states.putIfAbsent(index, hash);
-        watch.holds(
+        Long known = stateHashes.putIfAbsent(index, hash);
+        checker.check(
                 EQUAL_STATES,
                 known == null || known == hash,
                 () -> node + " has another state after " + index + " than somebody before");
         if (known == null) {
-            heldOnce(state);
+            checkNoDoubleBooking(state);
         }
         if (known == null && workload == Workload.CLIENTS) {
-            library.look(state, machine.now());
-            regulars.look(index, state);
+            library.check(state, machine.now());
+            presenceLog.check(index, state);
         }
     }
 
     /** Returns a combined hash of the state and all its past events. */
-    static long hashOf(SeatMachine machine) {
+    static long hashOf(LibraryMachine machine) {
         return machine.state().hash() * 31 + machine.eventsHash();
     }
 
-    private void heldOnce(SeatState state) {
+    private void checkNoDoubleBooking(LibraryState state) {
         List<Reservation> all = state.users().stream()
                 .flatMap(user -> state.reservationsOf(user.id()).stream())
-                .filter(each -> each.status().blocks())
+                .filter(each -> each.status().occupiesSeat())
                 .sorted(Comparator.comparing(Reservation::seat)
                         .thenComparing(each -> each.slot().start()))
                 .toList();
         for (int i = 1; i < all.size(); i++) {
             Reservation earlier = all.get(i - 1);
             Reservation later = all.get(i);
-            watch.holds(
+            checker.check(
                     SEAT_HELD_ONCE,
                     !earlier.seat().equals(later.seat()) || !overlap(earlier.slot(), later.slot()),
                     () -> "at one time: " + earlier + " and " + later);
@@ -211,18 +211,18 @@ final class History {
     }
 
     /** Records that a request is proposed, for the first time or as a retry. */
-    void attempted(String request) {
+    void recordAttempt(String request) {
         timesPossible.merge(request, 1, Integer::sum);
     }
 
     /** Records a refused attempt, which must never be applied. */
-    void refused(String request) {
+    void recordRefusal(String request) {
         timesPossible.merge(request, -1, Integer::sum);
-        wasNotApplied(request);
+        checkRefusalsNotApplied(request);
     }
 
-    private void wasNotApplied(String request) {
-        watch.holds(
+    private void checkRefusalsNotApplied(String request) {
+        checker.check(
                 REFUSED_MEANS_NEVER,
                 timesApplied.getOrDefault(request, 0) <= timesPossible.getOrDefault(request, 0),
                 () -> request + " is applied more often than it was proposed and not refused");
@@ -231,33 +231,33 @@ final class History {
     /**
      * Records that a write was acknowledged.
      *
-     * @param floorBefore the value of {@link #floor} when the write began
+     * @param floorBefore the value of {@link #minVisibleIndex} when the write began
      */
-    void written(String request, long floorBefore) {
-        First first = firsts.get(request);
-        watch.holds(
+    void recordWrite(String request, long floorBefore) {
+        FirstAnswer first = firstAnswers.get(request);
+        checker.check(
                 WRITE_IN_ORDER,
                 first != null && first.index() > floorBefore,
                 () -> request + " is done at " + first + ", but began after " + floorBefore);
         if (first != null) {
-            floor = Math.max(floor, first.index());
+            minVisibleIndex = Math.max(minVisibleIndex, first.index());
         }
     }
 
     /** Records that a reservation was acknowledged to a client. */
-    void reserved(SeatCommand.Reserve asked, Reservation reservation) {
+    void recordReservation(LibraryCommand.Reserve asked, Reservation reservation) {
         if (isReplaced(reservation)) {
             return;
         }
         boolean free = held.values().stream()
                 .noneMatch(other -> other.seat().equals(asked.seat()) && overlap(other.slot(), asked.slot()));
-        watch.holds(SEAT_HELD_ONCE, free, () -> asked + " is somebody else's already: " + reservation);
+        checker.check(SEAT_HELD_ONCE, free, () -> asked + " is somebody else's already: " + reservation);
         held.put(reservation.id(), asked);
         acknowledged.put(reservation.id(), reservation);
     }
 
     /** Records that a cancellation was sent, so that reads may or may not see the reservation. */
-    void cancelling(ReservationId reservation) {
+    void recordCancellation(ReservationId reservation) {
         acknowledged.remove(reservation);
         held.remove(reservation);
     }
@@ -278,31 +278,31 @@ final class History {
      *
      * @param expected whether the read must have found its reservation
      */
-    void read(Seen seen, long floorBefore, boolean expected) {
+    void checkRead(ReadObservation seen, long floorBefore, boolean expected) {
         reads += 1;
-        watch.holds(
+        checker.check(
                 READ_IS_FRESH,
                 seen.appliedIndex() >= floorBefore,
                 () -> "a read from " + seen.appliedIndex() + " began after " + floorBefore);
-        watch.holds(READ_IS_FRESH, seen.known() || !expected, () -> "a read misses what was acknowledged: " + seen);
-        Long known = states.get(seen.appliedIndex());
-        watch.holds(
+        checker.check(READ_IS_FRESH, seen.found() || !expected, () -> "a read misses what was acknowledged: " + seen);
+        Long known = stateHashes.get(seen.appliedIndex());
+        checker.check(
                 READ_IS_FRESH,
                 seen.appliedIndex() == 0 || known != null && known == seen.stateHash(),
                 () -> "a read saw a state that was none: " + seen);
-        floor = Math.max(floor, seen.appliedIndex());
+        minVisibleIndex = Math.max(minVisibleIndex, seen.appliedIndex());
     }
 
     /** Checks a node's final state after the cluster has converged. */
-    void settled(NodeId node, SeatState state) {
-        timesApplied.keySet().forEach(this::wasNotApplied);
+    void checkFinalState(NodeId node, LibraryState state) {
+        timesApplied.keySet().forEach(this::checkRefusalsNotApplied);
         acknowledged.values().forEach(each -> {
             boolean there = state.reservation(each.id())
                     .filter(found -> found.slot().equals(each.slot())
                             && found.seat().equals(each.seat())
                             && found.status().equals(each.status()))
                     .isPresent();
-            watch.holds(ACKNOWLEDGED_KEPT, there, () -> node + " does not have the acknowledged " + each);
+            checker.check(ACKNOWLEDGED_KEPT, there, () -> node + " does not have the acknowledged " + each);
         });
     }
 }

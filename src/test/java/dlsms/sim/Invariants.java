@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.LogBase;
@@ -14,23 +14,23 @@ import java.util.TreeMap;
 
 /** Observes each action of the nodes and checks the {@link Invariant}s. */
 final class Invariants {
-    private final Watch watch;
+    private final InvariantChecker checker;
     private final LogInvariants logs;
     private final VoteInvariants votes;
     private final History history;
-    private final Punctuality punctuality;
-    private final SortedMap<NodeId, NodeObservation> standings = new TreeMap<>();
+    private final TimingInvariants timing;
+    private final SortedMap<NodeId, NodeObservation> observations = new TreeMap<>();
 
-    Invariants(Watch watch, Disks disks, Membership founders, Timeline timeline, Workload workload) {
-        this.watch = watch;
+    Invariants(InvariantChecker watch, Disks disks, Membership founders, Timeline timeline, Workload workload) {
+        this.checker = watch;
         logs = new LogInvariants(watch, disks, founders);
         votes = new VoteInvariants(watch, disks);
         history = new History(watch, workload);
-        punctuality = new Punctuality(watch, timeline);
+        timing = new TimingInvariants(watch, timeline);
     }
 
-    Punctuality punctuality() {
-        return punctuality;
+    TimingInvariants timing() {
+        return timing;
     }
 
     History history() {
@@ -46,89 +46,89 @@ final class Invariants {
         return logs.committedMembership();
     }
 
-    void started(NodeObservation standing) {
-        standings.put(standing.id(), standing);
+    void onStart(NodeObservation standing) {
+        observations.put(standing.id(), standing);
     }
 
-    void crashed(NodeId node) {
-        standings.remove(node);
+    void onCrash(NodeId node) {
+        observations.remove(node);
     }
 
     /** Called before a log write reaches the disk. */
-    void writing(NodeId node, LogWrite write) {
-        votes.writing(node, write.hardState());
-        NodeObservation writer = standings.get(node);
-        logs.writing(node, writer.status().commitIndex(), write);
-        if (writer.leads()) {
+    void beforeWrite(NodeId node, LogWrite write) {
+        votes.beforeWrite(node, write.hardState());
+        NodeObservation writer = observations.get(node);
+        logs.beforeWrite(node, writer.status().commitIndex(), write);
+        if (writer.isLeader()) {
             write.entries().stream()
                     .filter(entry -> entry.term() == writer.status().term())
-                    .forEach(entry -> punctuality.appended(node, entry));
+                    .forEach(entry -> timing.appended(node, entry));
         }
     }
 
     /** Called after the change has reached the disk. */
-    void written(NodeId node) {
-        logs.written(node);
+    void afterWrite(NodeId node) {
+        logs.afterWrite(node);
     }
 
     /** Called after a node has compacted its log. */
-    void compacted(NodeId node, LogBase base) {
-        logs.compacted(node, base);
+    void afterCompaction(NodeId node, LogBase base) {
+        logs.afterCompaction(node, base);
     }
 
     /** Called before a snapshot replaces a node's log and state. */
-    void installing(NodeId node, SnapshotMeta meta) {
-        logs.installing(node, standings.get(node).status().commitIndex(), meta);
+    void beforeInstall(NodeId node, SnapshotMeta meta) {
+        logs.beforeInstall(node, observations.get(node).status().commitIndex(), meta);
     }
 
     /** Called after the change has reached the disk. */
-    void installed(NodeId node) {
-        logs.written(node);
+    void afterInstall(NodeId node) {
+        logs.afterWrite(node);
     }
 
     /** Called when a node reopens its disk and, as after a crash, continues from what is stored there. */
-    void reopened(NodeId node) {
-        logs.written(node);
+    void afterReopen(NodeId node) {
+        logs.afterWrite(node);
     }
 
     /** Called after a node has reloaded its state from disk. */
-    void reloaded(NodeId node, SeatMachine machine) {
+    void afterReload(NodeId node, LibraryMachine machine) {
         if (machine.appliedIndex() > 0) {
-            history.reached(node, machine);
+            history.checkState(node, machine);
         }
     }
 
     /** Called when a node sends a message. */
-    void sending(NodeId from, Envelope envelope) {
-        votes.sending(from, envelope);
+    void onSend(NodeId from, Envelope envelope) {
+        votes.onSend(from, envelope);
     }
 
-    void applying(NodeId node, long appliedIndex, List<LogEntry> entries) {
-        logs.applying(node, appliedIndex, entries);
+    void beforeApply(NodeId node, long appliedIndex, List<LogEntry> entries) {
+        logs.beforeApply(node, appliedIndex, entries);
     }
 
-    void applied(NodeId node, List<LogEntry> entries, List<AppliedProposal> results, SeatMachine machine) {
-        history.applied(node, entries, results);
-        punctuality.applied(entries, machine.state());
-        history.reached(node, machine);
+    void afterApply(NodeId node, List<LogEntry> entries, List<AppliedProposal> results, LibraryMachine machine) {
+        history.recordApplied(node, entries, results);
+        timing.afterApply(entries, machine.state());
+        history.checkState(node, machine);
     }
 
     /** Checks, shortly after a request's deadline, that the node has answered. */
-    void answered(NodeId node, boolean answered) {
-        watch.holds(Invariant.ANSWERED_IN_TIME, answered, () -> node + " leaves a caller without an answer");
+    void checkAnswered(NodeId node, boolean answered) {
+        checker.check(Invariant.ANSWERED_IN_TIME, answered, () -> node + " leaves a caller without an answer");
     }
 
     /** Called after a turn of a node whose disk has failed. The observed state dates from before the failure. */
-    void turnedWithoutDisk(NodeObservation after) {
-        standings.put(after.id(), after);
-        logs.turnedWithoutDisk(after.id());
+    void afterTurnWithFailedDisk(NodeObservation after) {
+        observations.put(after.id(), after);
+        logs.afterTurnWithFailedDisk(after.id());
     }
 
     /** Called after each turn of a node. */
-    void turned(NodeObservation after) {
-        NodeObservation before = standings.put(after.id(), after);
-        votes.turned(before, after);
-        logs.turned(before, after);
-        standings.values().stream().filter(NodeObservation::leads).forEach(logs::leadersAreComplete);
+    void afterTurn(NodeObservation after) {
+        NodeObservation before = observations.put(after.id(), after);
+        votes.afterTurn(before, after);
+        logs.afterTurn(before, after);
+        observations.values().stream().filter(NodeObservation::isLeader).forEach(logs::checkLeaderCompleteness);
     }
 }

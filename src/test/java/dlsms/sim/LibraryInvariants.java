@@ -5,10 +5,10 @@ import static dlsms.sim.Invariant.HELD_FOR_ONE;
 import static dlsms.sim.Invariant.NOBODY_WAITS_IN_VAIN;
 import static dlsms.sim.Invariant.QUOTA_KEPT;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,35 +17,36 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Checks the state against the booking rules that {@link Wishes} sets up. */
+/** Checks the state against the booking rules that {@link ClientCommandGenerator} sets up. */
 final class LibraryInvariants {
 
     /** The day on which the library is closed from 03:00 to 04:00. */
-    static final LocalDate DAY = LocalDate.parse("2026-02-01");
+    static final LocalDate CLOSURE_DAY = LocalDate.parse("2026-02-01");
 
     /** The maximum number of open reservations per student. */
-    static final int OPEN_MAX = 12;
+    static final int OPEN_RESERVATIONS_MAX = 12;
 
-    private static final Instant CLOSES = DAY.atTime(3, 0).toInstant(ZoneOffset.UTC);
-    private static final Instant OPENS = CLOSES.plus(Duration.ofHours(1));
+    private static final Instant CLOSURE_START = CLOSURE_DAY.atTime(3, 0).toInstant(ZoneOffset.UTC);
+    private static final Instant CLOSURE_END = CLOSURE_START.plus(Duration.ofHours(1));
 
-    private final Watch watch;
+    private final InvariantChecker checker;
 
-    LibraryInvariants(Watch watch) {
-        this.watch = watch;
+    LibraryInvariants(InvariantChecker watch) {
+        this.checker = watch;
     }
 
-    void look(SeatState state, Instant now) {
-        List<UserId> students =
-                IntStream.rangeClosed(1, Wishes.USERS).mapToObj(UserId::new).toList();
+    void check(LibraryState state, Instant now) {
+        List<UserId> students = IntStream.rangeClosed(1, ClientCommandGenerator.USERS)
+                .mapToObj(UserId::new)
+                .toList();
         List<Reservation> open =
-                students.stream().flatMap(user -> open(state, user)).toList();
+                students.stream().flatMap(user -> openReservations(state, user)).toList();
         for (UserId user : students) {
-            long has = open(state, user).count();
-            watch.holds(QUOTA_KEPT, has <= OPEN_MAX, () -> user + " has " + has + " reservations");
+            long has = openReservations(state, user).count();
+            checker.check(QUOTA_KEPT, has <= OPEN_RESERVATIONS_MAX, () -> user + " has " + has + " reservations");
         }
-        Slot closed = new Slot(CLOSES, OPENS);
-        watch.holds(
+        Slot closed = new Slot(CLOSURE_START, CLOSURE_END);
+        checker.check(
                 CLOSED_MEANS_EMPTY,
                 open.stream().noneMatch(each -> each.slot().overlaps(closed)),
                 () -> "reserved while it is closed: " + open);
@@ -55,29 +56,30 @@ final class LibraryInvariants {
                 .anyMatch(offer -> open.stream()
                         .anyMatch(each ->
                                 each.seat().equals(offer.seat()) && each.slot().overlaps(offer.slot())));
-        watch.holds(HELD_FOR_ONE, !held, () -> "held for somebody, and reserved: " + open);
+        checker.check(HELD_FOR_ONE, !held, () -> "held for somebody, and reserved: " + open);
         students.stream()
-                .filter(user -> open(state, user).count() + offers(state, user) < OPEN_MAX)
+                .filter(user ->
+                        openReservations(state, user).count() + countOffers(state, user) < OPEN_RESERVATIONS_MAX)
                 .flatMap(user -> state.waitlistOf(user).stream())
                 .filter(entry -> entry.notified().isEmpty())
                 .flatMap(entry -> entry.span().stream())
                 .filter(span -> span.start().isAfter(now))
-                .forEach(span -> watch.holds(
+                .forEach(span -> checker.check(
                         NOBODY_WAITS_IN_VAIN,
                         state.seats().stream()
-                                .filter(seat -> seat.branch().equals(Wishes.BRANCH))
+                                .filter(seat -> seat.branch().equals(ClientCommandGenerator.BRANCH))
                                 .allMatch(seat ->
                                         state.schedule(seat.id()).orElseThrow().isTaken(span)),
                         () -> "somebody waits for " + span + ", when a seat is free"));
     }
 
-    private static long offers(SeatState state, UserId user) {
+    private static long countOffers(LibraryState state, UserId user) {
         return state.waitlistOf(user).stream()
                 .filter(entry -> entry.offer().isPresent())
                 .count();
     }
 
-    private static Stream<Reservation> open(SeatState state, UserId user) {
+    private static Stream<Reservation> openReservations(LibraryState state, UserId user) {
         return state.reservationsOf(user).stream().filter(each -> each.status().isOpen());
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.sim;
 
 import dlsms.core.codec.CommandCodec;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.engine.raft.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ final class LibraryTime {
     /** The stamp of each command, including skipped time, by log index. */
     private final NavigableMap<Long, Instant> stamps = new TreeMap<>();
 
-    /** The time that each {@link SeatCommand.SetTimeBack} asks for, by log index. */
+    /** The time that each {@link LibraryCommand.SetTimeBack} asks for, by log index. */
     private final NavigableMap<Long, Instant> resets = new TreeMap<>();
 
     private long highestIndex;
@@ -53,7 +53,7 @@ final class LibraryTime {
         long micros = entry.stampMicros()
                 + skipped.floorEntry(entry.index()).getValue().toNanos() / 1_000;
         if (stamps.put(entry.index(), Instant.EPOCH.plus(micros, ChronoUnit.MICROS)) == null
-                && CommandCodec.decode(entry.command()).command() instanceof SeatCommand.SetTimeBack(Instant now)) {
+                && CommandCodec.decode(entry.command()).command() instanceof LibraryCommand.SetTimeBack(Instant now)) {
             resets.put(entry.index(), now);
         }
         return new LogEntry(entry.position(), entry.kind(), micros, entry.command(), entry.chain());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import java.time.Duration;
@@ -23,11 +23,11 @@ class LibraryTimeTest {
     @Test
     void entryKeepsItsTimestampWhenAppliedAfterATimeSkip() {
         time.skip(HOUR);
-        List<LogEntry> first = apply(1, new SeatCommand.Tick());
+        List<LogEntry> first = apply(1, new LibraryCommand.Tick());
         time.skip(HOUR);
 
-        assertThat(apply(1, new SeatCommand.Tick())).isEqualTo(first);
-        assertThat(apply(2, new SeatCommand.Tick()).getFirst().stampMicros()).isEqualTo(7_200_000_000L);
+        assertThat(apply(1, new LibraryCommand.Tick())).isEqualTo(first);
+        assertThat(apply(2, new LibraryCommand.Tick()).getFirst().stampMicros()).isEqualTo(7_200_000_000L);
         assertThat(time.between(1, 2)).isEqualTo(HOUR);
     }
 
@@ -35,9 +35,9 @@ class LibraryTimeTest {
     void timeGoesBackOnlyOnAnExplicitCommand() {
         Instant now = Instant.EPOCH.plus(HOUR);
         time.skip(HOUR);
-        apply(1, new SeatCommand.Tick());
-        apply(2, new SeatCommand.SetTimeBack(Instant.EPOCH));
-        apply(3, new SeatCommand.Tick());
+        apply(1, new LibraryCommand.Tick());
+        apply(2, new LibraryCommand.SetTimeBack(Instant.EPOCH));
+        apply(3, new LibraryCommand.Tick());
 
         assertThat(time.earliest(now, 1, 1)).isEqualTo(now);
         assertThat(time.earliest(now, 2, 2)).isEqualTo(Instant.EPOCH);
@@ -47,14 +47,14 @@ class LibraryTimeTest {
 
     @Test
     void invariantsMakeNoExceptionsInARunWithoutSkippedTime() {
-        apply(1, new SeatCommand.SetTimeBack(Instant.EPOCH.minus(HOUR)));
-        apply(2, new SeatCommand.Tick());
+        apply(1, new LibraryCommand.SetTimeBack(Instant.EPOCH.minus(HOUR)));
+        apply(2, new LibraryCommand.Tick());
 
         assertThat(time.earliest(Instant.EPOCH, 1, 2)).isEqualTo(Instant.EPOCH);
         assertThat(time.between(1, 2)).isZero();
     }
 
-    private List<LogEntry> apply(long index, SeatCommand command) {
+    private List<LogEntry> apply(long index, LibraryCommand command) {
         byte[] encoded = CommandCodec.encode(new Request("", Actor.SYSTEM, command));
         return time.shift(List.of(new LogEntry(new LogPosition(1, index), LogEntry.Kind.COMMAND, 0, encoded, 0)));
     }

@@ -20,7 +20,8 @@ class LogsThatGrewApartTest {
     private record Said(NodeId from, Envelope envelope) {}
 
     private final List<Said> said = new ArrayList<>();
-    private final Scene scene = Scene.heardBy(5, 1, (from, envelope) -> said.add(new Said(from, envelope)));
+    private final ControlledCluster scene =
+            ControlledCluster.withListener(5, 1, (from, envelope) -> said.add(new Said(from, envelope)));
     private SimulatedNode old;
     private SimulatedNode follower;
     private SimulatedNode next;
@@ -29,11 +30,11 @@ class LogsThatGrewApartTest {
     void growApart() {
         old = scene.leader();
         follower = scene.allBut(old).getFirst();
-        scene.write(old, Scene.register("r1", "S1"));
-        scene.awaitSame(scene.all());
-        scene.cutOff(old, follower);
+        scene.write(old, ControlledCluster.register("r1", "S1"));
+        scene.awaitApplied(scene.all());
+        scene.isolate(old, follower);
         for (int number = 2; number <= 4; number++) {
-            scene.propose(old, Scene.register("r" + number, "S" + number));
+            scene.propose(old, ControlledCluster.register("r" + number, "S" + number));
         }
         scene.await(
                 "the tail is there",
@@ -42,7 +43,7 @@ class LogsThatGrewApartTest {
                         .filter(each -> each.matchIndex() >= 5)
                         .isPresent());
         next = scene.leaderAmong(scene.allBut(old, follower));
-        scene.write(next, Scene.register("r5", "S5"));
+        scene.write(next, ControlledCluster.register("r5", "S5"));
     }
 
     private <M extends Message> Optional<M> last(Class<M> kind, SimulatedNode from, SimulatedNode to) {
@@ -59,14 +60,14 @@ class LogsThatGrewApartTest {
     @Test
     void reelectedLeaderIgnoresAcknowledgementsFromAnEarlierTerm() {
         Message.Appended ofBefore = last(Message.Appended.class, follower, old).orElseThrow();
-        scene.mend();
-        scene.awaitSame(scene.all());
+        scene.heal();
+        scene.awaitApplied(scene.all());
         next.transfer(old.id());
-        scene.await("it leads again", () -> old.standing().leads());
-        scene.cutOff(follower);
+        scene.await("it leads again", () -> old.observe().isLeader());
+        scene.isolate(follower);
 
         old.receive(follower.id(), ofBefore);
-        scene.write(old, Scene.register("r6", "S6"));
+        scene.write(old, ControlledCluster.register("r6", "S6"));
 
         assertThat(scene.disk(old).lastIndex()).isGreaterThanOrEqualTo(ofBefore.matchIndex());
     }
@@ -74,10 +75,10 @@ class LogsThatGrewApartTest {
     // Fails with STATE_MACHINE_SAFETY if Following.learnCommit trusts a match with another leader's log.
     @Test
     void readIndexAnswerDoesNotCommitEntriesFromAPreviousLeader() {
-        scene.mend();
+        scene.heal();
         scene.world().network().cut(new Link(next.id(), follower.id()));
-        scene.cutOff(old);
-        var status = next.standing().status();
+        scene.isolate(old);
+        var status = next.observe().status();
         // The new leader's first append: the follower's log is too short, so it refuses and keeps its entries.
         follower.receive(
                 next.id(),
@@ -90,10 +91,10 @@ class LogsThatGrewApartTest {
 
         follower.receive(
                 next.id(), last(Message.ReadGranted.class, next, follower).orElseThrow());
-        scene.pass(10_000);
+        scene.advance(10_000);
 
-        assertThat(follower.standing().status().commitIndex()).isLessThanOrEqualTo(2);
-        scene.mend();
-        scene.awaitSame(scene.all());
+        assertThat(follower.observe().status().commitIndex()).isLessThanOrEqualTo(2);
+        scene.heal();
+        scene.awaitApplied(scene.all());
     }
 }

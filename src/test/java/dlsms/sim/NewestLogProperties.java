@@ -2,8 +2,8 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Policy;
+import dlsms.core.model.state.LibraryState;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -34,10 +34,10 @@ class NewestLogProperties {
             for (SimulatedDisk other : disks) {
                 if (one.last().compareTo(other.last()) >= 0) {
                     long applied = other.records()
-                            .load(new SeatState(Policy.DEFAULT))
+                            .load(new LibraryState(Policy.DEFAULT))
                             .position()
                             .index();
-                    assertThat(one.agrees(other, applied))
+                    assertThat(one.matches(other, applied))
                             .as("%s at %s has what %s has applied, %s", one.node(), one.last(), other.node(), applied)
                             .isTrue();
                 }

@@ -6,19 +6,22 @@ import dlsms.engine.raft.RaftStatus;
 /**
  * The state of a running node after a turn.
  *
- * @param life the number of times that the node has started; volatile state may be lost when it changes
+ * @param incarnation the number of times that the node has started; volatile state may be lost when it changes
  */
-record NodeObservation(NodeId id, int life, RaftStatus status, long appliedIndex) {
-    boolean leads() {
+record NodeObservation(NodeId id, int incarnation, RaftStatus status, long appliedIndex) {
+    boolean isLeader() {
         return status.role() == RaftStatus.RoleName.LEADER;
     }
 
-    boolean sameReign(NodeObservation other) {
-        return life == other.life && leads() && other.leads() && status.term() == other.status.term();
+    boolean isSameLeadership(NodeObservation other) {
+        return incarnation == other.incarnation
+                && isLeader()
+                && other.isLeader()
+                && status.term() == other.status.term();
     }
 
     /** Returns whether both nodes know the same leader and have applied the same complete log. */
-    boolean hasSettledWith(NodeObservation other) {
+    boolean hasConvergedWith(NodeObservation other) {
         return status.leader().isPresent()
                 && status.leader().equals(other.status.leader())
                 && status.term() == other.status.term()

@@ -19,17 +19,17 @@ final class Operator {
     private static final long PENDING_MICROS = 8_000_000;
 
     private final World world;
-    private final RandomGenerator dice;
+    private final RandomGenerator random;
 
     Operator(World world, RandomGenerator dice) {
         this.world = world;
-        this.dice = dice;
+        this.random = dice;
     }
 
     void transfer(SimulatedNode node, NodeId to) {
-        world.log().line("transfer from " + node.id() + " to " + to);
+        world.log().add("transfer from " + node.id() + " to " + to);
         node.transfer(to);
-        world.luck().struck(Fault.TRANSFER);
+        world.faultSampler().count(Fault.TRANSFER);
     }
 
     /** Adds a non-member as a learner. */
@@ -37,7 +37,7 @@ final class Operator {
         List<NodeId> others = world.nodes().keySet().stream()
                 .filter(id -> !members().contains(id))
                 .toList();
-        any(others).ifPresent(id -> {
+        pick(others).ifPresent(id -> {
             world.nodes().get(id).start();
             change(Fault.MEMBER_ADDED, new MemberChange.Add(id, id + ":1"));
         });
@@ -45,7 +45,7 @@ final class Operator {
 
     /** Promotes a learner, unless it has lost its disk: that loss was not counted while it had no vote. */
     void promote() {
-        if (!world.luck().mayStrike(Fault.MEMBER_PROMOTED)) {
+        if (!world.faultSampler().isEnabled(Fault.MEMBER_PROMOTED)) {
             return;
         }
         List<NodeId> learners = members().members().stream()
@@ -53,26 +53,28 @@ final class Operator {
                 .filter(world.disks()::isIntact)
                 .map(Member::id)
                 .toList();
-        any(learners).ifPresent(id -> {
-            world.disks().inPlay(members()).forEach(each -> recordPending(promoted(each, id)));
+        pick(learners).ifPresent(id -> {
+            world.disks().possibleMemberships(members()).forEach(each -> recordPending(promoted(each, id)));
             change(Fault.MEMBER_PROMOTED, new MemberChange.Promote(id));
         });
     }
 
     /** Removes a member, sometimes the leader. */
     void remove() {
-        List<NodeId> removable =
-                members().members().stream().map(Member::id).filter(this::mayGo).toList();
+        List<NodeId> removable = members().members().stream()
+                .map(Member::id)
+                .filter(this::isRemovable)
+                .toList();
         Optional<NodeId> leader =
-                leader().map(SimulatedNode::id).filter(id -> removable.contains(id) && dice.nextInt(3) == 0);
-        leader.or(() -> any(removable)).ifPresent(id -> {
-            world.disks().inPlay(members()).forEach(each -> recordPending(each.without(id)));
+                leader().map(SimulatedNode::id).filter(id -> removable.contains(id) && random.nextInt(3) == 0);
+        leader.or(() -> pick(removable)).ifPresent(id -> {
+            world.disks().possibleMemberships(members()).forEach(each -> recordPending(each.without(id)));
             change(Fault.MEMBER_REMOVED, new MemberChange.Remove(id));
         });
     }
 
-    private boolean mayGo(NodeId id) {
-        return world.disks().inPlay(members()).stream()
+    private boolean isRemovable(NodeId id) {
+        return world.disks().possibleMemberships(members()).stream()
                 .map(each -> each.without(id))
                 .allMatch(left ->
                         left.voters().size() >= VOTERS_MIN && world.disks().isSafe(left));
@@ -81,14 +83,14 @@ final class Operator {
     private static Membership promoted(Membership membership, NodeId id) {
         return membership
                 .member(id)
-                .map(learner -> membership.with(learner.as(Member.Role.VOTER)))
+                .map(learner -> membership.with(learner.withRole(Member.Role.VOTER)))
                 .orElse(membership);
     }
 
     // Records a requested membership, which may be in no log yet and take effect after most other nodes have died.
     private void recordPending(Membership membership) {
         world.disks().recordPending(membership);
-        world.timeline().in(PENDING_MICROS, () -> world.disks().forgetPending(membership));
+        world.timeline().scheduleIn(PENDING_MICROS, () -> world.disks().forgetPending(membership));
     }
 
     private void change(Fault kind, MemberChange change) {
@@ -96,18 +98,18 @@ final class Operator {
         if (leader.isEmpty()) {
             return;
         }
-        world.log().line("operator asks " + leader.get().id() + ": " + change);
-        leader.get().changeMembers(change, DEADLINE_MICROS).thenAccept(result -> changed(kind, change, result));
+        world.log().add("operator asks " + leader.get().id() + ": " + change);
+        leader.get().changeMembers(change, DEADLINE_MICROS).thenAccept(result -> onOutcome(kind, change, result));
     }
 
     // Handles the outcome of a change. An added learner gets up to three attempts at promotion.
-    private void changed(Fault kind, MemberChange change, ProposalOutcome result) {
-        world.log().line("operator hears of " + change + ": " + result);
+    private void onOutcome(Fault kind, MemberChange change, ProposalOutcome result) {
+        world.log().add("operator hears of " + change + ": " + result);
         if (result instanceof AppliedProposal) {
-            world.luck().struck(kind);
+            world.faultSampler().count(kind);
         }
-        if (kind != Fault.MEMBER_REMOVED && dice.nextInt(3) > 0) {
-            world.timeline().in(dice.nextLong(500_000), this::promote);
+        if (kind != Fault.MEMBER_REMOVED && random.nextInt(3) > 0) {
+            world.timeline().scheduleIn(random.nextLong(500_000), this::promote);
         }
     }
 
@@ -116,12 +118,12 @@ final class Operator {
     }
 
     private Optional<SimulatedNode> leader() {
-        return any(world.nodes().values().stream()
-                .filter(node -> node.isUp() && node.standing().leads())
+        return pick(world.nodes().values().stream()
+                .filter(node -> node.isUp() && node.observe().isLeader())
                 .toList());
     }
 
-    private <T> Optional<T> any(List<T> list) {
-        return list.isEmpty() ? Optional.empty() : Optional.of(list.get(dice.nextInt(list.size())));
+    private <T> Optional<T> pick(List<T> list) {
+        return list.isEmpty() ? Optional.empty() : Optional.of(list.get(random.nextInt(list.size())));
     }
 }

@@ -13,13 +13,13 @@ import java.util.Set;
  * The command-line options of {@code bin/simulate}.
  *
  * @param toSeed the last seed, or {@link Long#MAX_VALUE} if the run is limited by time
- * @param lasting how long to keep starting new seeds; empty if the run is limited by seeds
+ * @param duration how long to keep starting new seeds; empty if the run is limited by seeds
  * @param threads the number of seeds that run concurrently
  */
 record Options(
         long fromSeed,
         long toSeed,
-        Optional<Duration> lasting,
+        Optional<Duration> duration,
         int threads,
         OptionalInt nodes,
         OptionalInt events,
@@ -34,19 +34,19 @@ record Options(
 
     /** @throws IllegalArgumentException if the arguments are invalid */
     static Options of(List<String> arguments) {
-        var reading = new Reading();
+        var reading = new Parser();
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
             String option = rest.next();
             if (option.equals("--log")) {
                 reading.showsLog = true;
             } else if (rest.hasNext()) {
-                reading.take(option, rest.next());
+                reading.parseOption(option, rest.next());
             } else {
                 throw new IllegalArgumentException("unknown, or without a value: " + option);
             }
         }
-        return reading.done();
+        return reading.build();
     }
 
     /** Returns the seed's scenario, with the overrides from the command line. */
@@ -60,9 +60,9 @@ record Options(
                 workload.orElse(drawn.workload()));
     }
 
-    private static final class Reading {
+    private static final class Parser {
         private OptionalSeeds seeds = new OptionalSeeds(1, 1, false);
-        private Optional<Duration> lasting = Optional.empty();
+        private Optional<Duration> duration = Optional.empty();
         private int threads = Runtime.getRuntime().availableProcessors();
         private OptionalInt nodes = OptionalInt.empty();
         private OptionalInt events = OptionalInt.empty();
@@ -72,7 +72,7 @@ record Options(
 
         private record OptionalSeeds(long from, long to, boolean given) {}
 
-        private void take(String option, String value) {
+        private void parseOption(String option, String value) {
             switch (option) {
                 case "--seed" -> seeds = new OptionalSeeds(Long.parseLong(value), Long.parseLong(value), true);
                 case "--seeds" -> {
@@ -80,7 +80,7 @@ record Options(
                     seeds = new OptionalSeeds(
                             Long.parseLong(bounds[0]), Long.parseLong(bounds[bounds.length - 1]), true);
                 }
-                case "--minutes" -> lasting = Optional.of(Duration.ofSeconds((long) (Double.parseDouble(value) * 60)));
+                case "--minutes" -> duration = Optional.of(Duration.ofSeconds((long) (Double.parseDouble(value) * 60)));
                 case "--threads" -> threads = Integer.parseInt(value);
                 case "--nodes" -> nodes = OptionalInt.of(Integer.parseInt(value));
                 case "--events" -> events = OptionalInt.of(Integer.parseInt(value));
@@ -98,15 +98,15 @@ record Options(
             return faults;
         }
 
-        private Options done() {
-            if (!seeds.given() && lasting.isEmpty() || threads < 1 || seeds.to() < seeds.from()) {
+        private Options build() {
+            if (!seeds.given() && duration.isEmpty() || threads < 1 || seeds.to() < seeds.from()) {
                 throw new IllegalArgumentException("which seeds, or for how many minutes?");
             }
             // Derive the first seed from the clock, so that each long run covers new seeds. The run prints its first
             // seed.
             long from = seeds.given() ? seeds.from() : System.currentTimeMillis() / 1_000 * 100_000;
-            long to = lasting.isPresent() ? Long.MAX_VALUE : seeds.to();
-            return new Options(from, to, lasting, showsLog ? 1 : threads, nodes, events, faults, workload, showsLog);
+            long to = duration.isPresent() ? Long.MAX_VALUE : seeds.to();
+            return new Options(from, to, duration, showsLog ? 1 : threads, nodes, events, faults, workload, showsLog);
         }
     }
 }

@@ -30,7 +30,7 @@ class OptionsTest {
     void timedRunStartsAtTheGivenSeed() {
         Options options = of("--minutes 0.5 --seed 7");
 
-        assertThat(options.lasting()).contains(Duration.ofSeconds(30));
+        assertThat(options.duration()).contains(Duration.ofSeconds(30));
         assertThat(options.fromSeed()).isEqualTo(7);
         assertThat(options.toSeed()).isEqualTo(Long.MAX_VALUE);
     }
@@ -73,7 +73,7 @@ class OptionsTest {
         assertThat(one.run()).isEmpty();
         assertThat(three.run()).isEmpty();
 
-        assertThat(three.tally().text(Duration.ofSeconds(1)))
-                .isEqualTo(one.tally().text(Duration.ofSeconds(1)));
+        assertThat(three.statistics().text(Duration.ofSeconds(1)))
+                .isEqualTo(one.statistics().text(Duration.ofSeconds(1)));
     }
 }

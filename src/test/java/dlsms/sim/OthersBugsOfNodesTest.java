@@ -2,7 +2,7 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
+import dlsms.core.model.Outcome;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.raft.HardState;
 import dlsms.sim.SimulatedNetwork.Link;
@@ -11,35 +11,35 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Regression tests for bugs of other Raft implementations that involve a disk, a crash or a whole node. {@code
- * OthersBugsTest} covers the pure Raft bugs and explains the numbers. All invariants are checked throughout.
+ * KnownRaftBugsTest} covers the pure Raft bugs and explains the numbers. All invariants are checked throughout.
  */
 class OthersBugsOfNodesTest {
 
     // Verified to fail with COMMITTED_ON_MAJORITY if SimulatedDisk.write defers the log batch until the next sync.
     @Test
     void bug3AcknowledgedWritesSurviveAClusterWidePowerFailure() {
-        Scene scene = Scene.of(5, 3, Fault.POWER_CUT);
+        ControlledCluster scene = ControlledCluster.of(5, 3, Fault.POWER_CUT);
         for (int number = 1; number <= 20; number++) {
-            scene.write(scene.leader(), Scene.register("r" + number, "S" + number));
+            scene.write(scene.leader(), ControlledCluster.register("r" + number, "S" + number));
         }
 
         scene.all().forEach(SimulatedNode::crash);
         scene.all().forEach(SimulatedNode::start);
-        scene.write(scene.leader(), Scene.register("after", "after"));
-        scene.awaitSame(scene.all());
+        scene.write(scene.leader(), ControlledCluster.register("after", "after"));
+        scene.awaitApplied(scene.all());
 
-        assertThat(scene.all()).allMatch(node -> Scene.users(node) == 21);
+        assertThat(scene.all()).allMatch(node -> ControlledCluster.userCount(node) == 21);
     }
 
     // Verified to fail if SimulatedLogStore.append writes the term before the crash point and the vote after it.
     @Test
     void bug4TermAndVoteAreStoredAtomically() {
-        for (CrashPoint point : CrashPoint.IN_EVERY_TURN) {
-            Scene scene = Scene.of(3, 4);
+        for (CrashPoint point : CrashPoint.TURN_POINTS) {
+            ControlledCluster scene = ControlledCluster.of(3, 4);
             SimulatedNode leader = scene.leader();
             SimulatedNode voter = scene.allBut(leader).getFirst();
-            scene.write(leader, Scene.register("r1", "S1"));
-            scene.awaitSame(scene.all());
+            scene.write(leader, ControlledCluster.register("r1", "S1"));
+            scene.awaitApplied(scene.all());
             HardState before = scene.disk(voter).hardState();
 
             leader.crash();
@@ -54,15 +54,15 @@ class OthersBugsOfNodesTest {
         }
     }
 
-    // Verified to fail with COMMITTED_ON_MAJORITY if SimulatedDisk.check truncates the log at a bad checksum.
+    // Verified to fail with COMMITTED_ON_MAJORITY if SimulatedDisk.checkIntact truncates the log at a bad checksum.
     @Test
     void bug7NodeWithACorruptLogCausesNoDataLossOnOtherNodes() {
-        Scene scene = Scene.of(3, 7);
+        ControlledCluster scene = ControlledCluster.of(3, 7);
         SimulatedNode leader = scene.leader();
         SimulatedNode sick = scene.allBut(leader).getFirst();
         SimulatedNode away = scene.allBut(leader, sick).getFirst();
-        scene.cutOff(away);
-        scene.write(leader, Scene.register("r1", "S1"));
+        scene.isolate(away);
+        scene.write(leader, ControlledCluster.register("r1", "S1"));
         scene.await(
                 "both hold it",
                 () -> scene.disk(sick).last().equals(scene.disk(leader).last()));
@@ -70,129 +70,129 @@ class OthersBugsOfNodesTest {
         scene.disk(sick).damage();
         sick.crash();
         leader.crash();
-        scene.mend();
+        scene.heal();
         sick.start();
-        scene.pass(10 * Scene.ELECTION_MICROS);
+        scene.advance(10 * ControlledCluster.ELECTION_MICROS);
 
         assertThat(sick.isUp()).isFalse();
-        assertThat(away.standing().leads()).isFalse();
+        assertThat(away.observe().isLeader()).isFalse();
         leader.start();
-        scene.write(scene.leader(), Scene.register("r1", "S1"));
-        assertThat(Scene.users(scene.leader())).isEqualTo(1);
+        scene.write(scene.leader(), ControlledCluster.register("r1", "S1"));
+        assertThat(ControlledCluster.userCount(scene.leader())).isEqualTo(1);
     }
 
-    // Verified to fail with COMMITTED_ON_MAJORITY if Leader.agreedIndex counts only the leader's own disk.
+    // Verified to fail with COMMITTED_ON_MAJORITY if Leader.majorityIndex counts only the leader's own disk.
     @Test
     void bug13PausedLeaderDecidesNothingAfterResuming() {
-        Scene scene = Scene.of(3, 13);
+        ControlledCluster scene = ControlledCluster.of(3, 13);
         SimulatedNode paused = scene.leader();
-        paused.pauseUntil(scene.world().timeline().nowMicros() + 20 * Scene.ELECTION_MICROS);
+        paused.pauseUntil(scene.world().timeline().nowMicros() + 20 * ControlledCluster.ELECTION_MICROS);
         SimulatedNode leader = scene.leaderAmong(scene.allBut(paused));
-        scene.write(leader, Scene.register("r1", "S1"));
+        scene.write(leader, ControlledCluster.register("r1", "S1"));
         long committed = scene.world().invariants().highestCommitted();
 
         // On resuming, the node still believes that it is the leader, and its timers have expired.
-        var expiry = paused.proposeHere(Scene.register("expiry", "expired"), 1_000);
+        var expiry = paused.proposeHere(ControlledCluster.register("expiry", "expired"), 1_000);
         var read = scene.read(paused);
         scene.await("answers", () -> expiry.isDone() && read.isDone());
 
         assertThat(expiry.join()).isNotInstanceOf(AppliedProposal.class);
-        assertThat(Scene.users(leader)).isEqualTo(1);
+        assertThat(ControlledCluster.userCount(leader)).isEqualTo(1);
         assertThat(scene.world().invariants().highestCommitted()).isGreaterThanOrEqualTo(committed);
-        scene.awaitSame(scene.all());
-        assertThat(Scene.users(paused)).isEqualTo(1);
+        scene.awaitApplied(scene.all());
+        assertThat(ControlledCluster.userCount(paused)).isEqualTo(1);
     }
 
     // Verified to fail if SimulatedNode.tick keeps sending the leader's heartbeats while its disk hangs.
     @Test
     void bug14LeaderWithAHangingDiskIsReplacedAndRejoins() {
-        Scene scene = Scene.of(5, 14);
+        ControlledCluster scene = ControlledCluster.of(5, 14);
         SimulatedNode sick = scene.leader();
         long term = scene.term(sick);
-        sick.trouble().hang(30_000_000);
-        scene.propose(sick, Scene.register("r1", "S1"));
+        sick.diskFaults().hang(30_000_000);
+        scene.propose(sick, ControlledCluster.register("r1", "S1"));
         long before = scene.world().timeline().nowMicros();
 
         SimulatedNode next = scene.leaderAmong(scene.allBut(sick));
-        scene.write(next, Scene.register("r2", "S2"));
+        scene.write(next, ControlledCluster.register("r2", "S2"));
 
-        assertThat(scene.world().timeline().nowMicros() - before).isLessThan(3 * Scene.ELECTION_MICROS);
+        assertThat(scene.world().timeline().nowMicros() - before).isLessThan(3 * ControlledCluster.ELECTION_MICROS);
         assertThat(scene.term(next)).isGreaterThan(term);
-        scene.awaitSame(scene.all());
-        assertThat(sick.standing().life()).isEqualTo(1);
+        scene.awaitApplied(scene.all());
+        assertThat(sick.observe().incarnation()).isEqualTo(1);
     }
 
     // Verified to fail by applying a request twice if SimulatedDisk.snapshot omits the request ids.
     @Test
     void bug26SnapshotIncludesTheRequestIds() {
-        Scene scene = Scene.of(3, 26, Fault.SHORT_LOGS);
+        ControlledCluster scene = ControlledCluster.of(3, 26, Fault.SHORT_LOGS);
         SimulatedNode leader = scene.leader();
         SimulatedNode away = scene.allBut(leader).getFirst();
         away.crash();
-        byte[] request = Scene.register("r1", "S1");
+        byte[] request = ControlledCluster.register("r1", "S1");
         Outcome first = scene.write(leader, request);
         for (int number = 2; number <= 90; number++) {
-            scene.write(leader, Scene.register("r" + number, "S" + number));
+            scene.write(leader, ControlledCluster.register("r" + number, "S" + number));
         }
         scene.await("a short log", () -> scene.disk(leader).base().index() > 10);
 
         away.start();
-        scene.awaitSame(scene.all());
+        scene.awaitApplied(scene.all());
         assertThat(scene.disk(away).base().index()).as("by a snapshot").isGreaterThan(10);
         leader.transfer(away.id());
-        scene.await("the hand-over", () -> away.standing().leads());
+        scene.await("the hand-over", () -> away.observe().isLeader());
 
         assertThat(scene.write(away, request)).isEqualTo(first);
-        assertThat(Scene.users(away)).isEqualTo(90);
+        assertThat(ControlledCluster.userCount(away)).isEqualTo(90);
     }
 
     // Verified to fail if SimulatedDisk.write stores the applied index separately, after the state.
     @Test
     void bug27AppliedIndexIsStoredAtomicallyWithTheState() {
         for (long seed = 1; seed <= 20; seed++) {
-            Scene scene = Scene.of(3, seed, Fault.POWER_CUT);
+            ControlledCluster scene = ControlledCluster.of(3, seed, Fault.POWER_CUT);
             SimulatedNode node = scene.allBut(scene.leader()).getFirst();
             for (int number = 1; number <= 5; number++) {
-                scene.write(scene.leader(), Scene.register("r" + number, "S" + number));
+                scene.write(scene.leader(), ControlledCluster.register("r" + number, "S" + number));
             }
             node.crashAt(CrashPoint.AFTER_APPLY, () -> {});
-            scene.write(scene.leader(), Scene.register("last", "last"));
+            scene.write(scene.leader(), ControlledCluster.register("last", "last"));
             scene.await("the crash", () -> !node.isUp());
 
             node.start();
 
             // EQUAL_STATES checks that reapplying entries to the recovered state gives the same state.
-            scene.awaitSame(scene.all());
-            assertThat(Scene.users(node)).isEqualTo(6);
+            scene.awaitApplied(scene.all());
+            assertThat(ControlledCluster.userCount(node)).isEqualTo(6);
         }
     }
 
-    // Verified to fail if SimulatedNode.begin gives the starting node its previous disk.
+    // Verified to fail if SimulatedNode.startOn gives the starting node its previous disk.
     @Test
     void nodeThatLostItsDiskCatchesUpWhileTheClusterStaysAvailable() {
-        Scene scene = Scene.of(3, 1, Fault.SHORT_LOGS);
+        ControlledCluster scene = ControlledCluster.of(3, 1, Fault.SHORT_LOGS);
         SimulatedNode leader = scene.leader();
         SimulatedNode lost = scene.allBut(leader).getFirst();
         for (int number = 1; number <= 80; number++) {
-            scene.write(leader, Scene.register("r" + number, "S" + number));
+            scene.write(leader, ControlledCluster.register("r" + number, "S" + number));
         }
         lost.crash();
-        new DiskFaults(scene.world(), scene.world().luck().dice()).replace(lost.id());
+        new DiskFaults(scene.world(), scene.world().faultSampler().random()).replace(lost.id());
         lost.start();
         long number = scene.disk(lost).number();
 
         scene.await(
                 "its vote counts again",
-                () -> scene.world().invariants().committedMembership().countsFrom(lost.id(), number));
-        scene.write(leader, Scene.register("after", "after"));
-        scene.awaitSame(scene.all());
-        assertThat(Scene.users(lost)).isEqualTo(81);
+                () -> scene.world().invariants().committedMembership().isVoterOnDisk(lost.id(), number));
+        scene.write(leader, ControlledCluster.register("after", "after"));
+        scene.awaitApplied(scene.all());
+        assertThat(ControlledCluster.userCount(lost)).isEqualTo(81);
     }
 
     // Verified to fail if CheckQuorum is removed from Replication.onTick, because the old leader never steps down.
     @Test
     void bug15MajorityElectsALeaderAlthoughOneNodeStillReachesTheOldLeader() {
-        Scene scene = Scene.of(5, 15);
+        ControlledCluster scene = ControlledCluster.of(5, 15);
         SimulatedNode old = scene.leader();
         List<SimulatedNode> others = scene.allBut(old);
         SimulatedNode hearing = others.getFirst();
@@ -204,8 +204,8 @@ class OthersBugsOfNodesTest {
         }
 
         SimulatedNode next = scene.leaderAmong(others);
-        scene.write(next, Scene.register("r1", "S1"));
+        scene.write(next, ControlledCluster.register("r1", "S1"));
 
-        scene.await("the old one has given up", () -> !old.standing().leads());
+        scene.await("the old one has given up", () -> !old.observe().isLeader());
     }
 }

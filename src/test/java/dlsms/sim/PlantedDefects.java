@@ -2,14 +2,14 @@ package dlsms.sim;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.node.Answer;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.ProposalOutcome;
@@ -34,13 +34,13 @@ import java.util.function.Function;
 
 /** For each invariant, an injected bug that the invariant must detect. */
 final class PlantedDefects {
-    private static final NodeId SICK = new NodeId("n1");
+    private static final NodeId FAULTY_NODE = new NodeId("n1");
 
     private PlantedDefects() {}
 
-    static Defect against(Invariant invariant) {
+    static Defect violating(Invariant invariant) {
         return switch (invariant) {
-            case ELECTION_SAFETY -> refusalsCountAsVotes();
+            case ELECTION_SAFETY -> deniedVotesCountAsGranted();
             case ONE_VOTE -> votesAreForgottenInCrash();
             case NEVER_BACK -> diskComesBackEmpty();
             case LEADER_APPEND_ONLY, COMMITTED_NOT_CUT -> lastEntryIsWrittenAgain();
@@ -50,39 +50,39 @@ final class PlantedDefects {
             case LEADER_COMPLETENESS -> votersDoNotCompareLogs();
             case STATE_MACHINE_SAFETY -> entriesAreSkipped();
             case COMMIT_BY_OWN_TERM -> oldTermsAreCounted();
-            case COMMITTED_ON_MAJORITY, MATCH_IS_DURABLE -> acknowledgementsSayTooMuch();
+            case COMMITTED_ON_MAJORITY, MATCH_IS_DURABLE -> matchIndexIsOverstated();
             case PROMISE_AFTER_WRITE -> writesAreLate();
             case APPLIED_IS_COMMITTED -> moreIsAppliedThanCommitted();
             case ONE_CHANGE_AT_A_TIME -> everyCommandChangesMembers();
             case LEADER_NEVER_INSTALLS -> PlantedDiskDefects.leadersInstallWhatTheySend();
-            case READ_IS_FRESH -> readsAskNobody();
-            case WRITE_IN_ORDER -> unknownIsCalledDone();
+            case READ_IS_FRESH -> readsSkipQuorum();
+            case WRITE_IN_ORDER -> unknownIsReportedAsDone();
             case REQUEST_ONCE -> requestIdsAreForgotten();
             case ANSWERED_IN_TIME -> nobodyIsAnswered();
-            case REFUSED_MEANS_NEVER -> unknownIsCalledRefused();
+            case REFUSED_MEANS_NEVER -> unknownIsReportedAsRefused();
             case EQUAL_STATES -> oneStateDropsCommands();
-            case STAMP_IS_AGREED, RELEASED_IN_TIME, REFUSED_IN_TIME -> leadersGoByTheirOwnClock();
+            case STAMP_IS_AGREED, RELEASED_IN_TIME, REFUSED_IN_TIME -> leadersUseOwnClock();
             case SEAT_HELD_ONCE -> PlantedRuleDefects.slotsAreMixedUp();
-            case HELD_FOR_ONE, QUOTA_KEPT, CLOSED_MEANS_EMPTY -> PlantedRuleDefects.studentsAreTakenForStaff();
+            case HELD_FOR_ONE, QUOTA_KEPT, CLOSED_MEANS_EMPTY -> PlantedRuleDefects.studentsCountAsStaff();
             case NOBODY_WAITS_IN_VAIN -> PlantedRuleDefects.nothingIsHeld();
-            case CHECK_IN_IS_PROVEN -> PlantedRuleDefects.anyProofIsTakenForCode();
+            case CHECK_IN_IS_PROVEN -> PlantedRuleDefects.anyProofCountsAsCode();
             case PASSAGE_NEVER_BACK -> PlantedRuleDefects.passagesAreOrderedByArrival();
             case PENDING_IS_NOT_USED -> PlantedRuleDefects.usersCheckInAsStaff();
-            case PENDING_IS_NO_NO_SHOW -> PlantedRuleDefects.roomsWaitForNothing();
+            case PENDING_IS_NO_NO_SHOW -> PlantedRuleDefects.roomsAreNeverPending();
             case GUEST_IN_ONE_ROOM -> PlantedRuleDefects.invitedGuestsHaveConfirmed();
-            case ACKNOWLEDGED_KEPT -> unknownIsCalledReserved();
+            case ACKNOWLEDGED_KEPT -> unknownIsReportedAsReserved();
             case CONVERGENCE -> nobodyIsElected();
         };
     }
 
-    private static Defect refusalsCountAsVotes() {
-        return arriving(message -> message instanceof Message.Vote vote && !vote.preVote()
+    private static Defect deniedVotesCountAsGranted() {
+        return mutatingMessages(message -> message instanceof Message.Vote vote && !vote.preVote()
                 ? new Message.Vote(vote.term(), false, true)
                 : message);
     }
 
     private static Defect votersDoNotCompareLogs() {
-        return arriving(message -> message instanceof Message.RequestVote request
+        return mutatingMessages(message -> message instanceof Message.RequestVote request
                 ? new Message.RequestVote(
                         request.term(),
                         new LogPosition(request.term(), Long.MAX_VALUE),
@@ -91,29 +91,29 @@ final class PlantedDefects {
                 : message);
     }
 
-    private static Defect acknowledgementsSayTooMuch() {
-        return arriving(message -> message instanceof Message.Appended appended
+    private static Defect matchIndexIsOverstated() {
+        return mutatingMessages(message -> message instanceof Message.Appended appended
                 ? new Message.Appended(appended.term(), appended.matchIndex() + 1, appended.round(), appended.disk())
                 : message);
     }
 
     private static Defect nobodyIsElected() {
-        return arriving(message -> message instanceof Message.Vote vote
+        return mutatingMessages(message -> message instanceof Message.Vote vote
                 ? new Message.Vote(vote.term() - 1, vote.preVote(), false)
                 : message);
     }
 
-    private static Defect arriving(Function<Message, Message> mutation) {
+    private static Defect mutatingMessages(Function<Message, Message> mutation) {
         return new Defect() {
             @Override
-            public Envelope arriving(NodeId from, Envelope envelope) {
+            public Envelope onMessage(NodeId from, Envelope envelope) {
                 return new Envelope(envelope.to(), mutation.apply(envelope.message()));
             }
         };
     }
 
     private static Defect votesAreForgottenInCrash() {
-        return restored(was -> new RecoveredState(
+        return mutatingRecovery(was -> new RecoveredState(
                 new HardState(was.hardState().term(), Optional.empty()),
                 was.base(),
                 was.terms(),
@@ -123,13 +123,13 @@ final class PlantedDefects {
     }
 
     private static Defect diskComesBackEmpty() {
-        return restored(was -> RecoveredState.EMPTY);
+        return mutatingRecovery(was -> RecoveredState.EMPTY);
     }
 
-    private static Defect restored(Function<RecoveredState, RecoveredState> mutation) {
+    private static Defect mutatingRecovery(Function<RecoveredState, RecoveredState> mutation) {
         return new Defect() {
             @Override
-            public RecoveredState restored(NodeId node, RecoveredState restored) {
+            public RecoveredState onRestore(NodeId node, RecoveredState restored) {
                 return mutation.apply(restored);
             }
         };
@@ -139,7 +139,7 @@ final class PlantedDefects {
         SortedMap<NodeId, LogEntry> lasts = new TreeMap<>();
         return new Defect() {
             @Override
-            public LogWrite writing(NodeId node, LogWrite write) {
+            public LogWrite onWrite(NodeId node, LogWrite write) {
                 if (write.entries().isEmpty()) {
                     return write;
                 }
@@ -156,31 +156,31 @@ final class PlantedDefects {
     }
 
     private static Defect oneDiskWritesOtherBytes() {
-        return writing((node, entries) -> node.equals(SICK)
-                ? entries.stream().map(PlantedDefects::otherChain).toList()
+        return mutatingWrites((node, entries) -> node.equals(FAULTY_NODE)
+                ? entries.stream().map(PlantedDefects::withWrongChain).toList()
                 : entries);
     }
 
-    private static LogEntry otherChain(LogEntry entry) {
+    private static LogEntry withWrongChain(LogEntry entry) {
         return new LogEntry(entry.position(), entry.kind(), entry.stampMicros(), entry.command(), entry.chain() + 1);
     }
 
     private static Defect firstEntryOfBatchIsLost() {
-        return writing((node, entries) -> entries.size() > 1 ? entries.subList(1, entries.size()) : entries);
+        return mutatingWrites((node, entries) -> entries.size() > 1 ? entries.subList(1, entries.size()) : entries);
     }
 
     private static Defect lastEntryOfBatchIsLost() {
-        return writing((node, entries) -> entries.size() > 1 ? entries.subList(0, entries.size() - 1) : entries);
+        return mutatingWrites((node, entries) -> entries.size() > 1 ? entries.subList(0, entries.size() - 1) : entries);
     }
 
     private interface EntriesMutation {
         List<LogEntry> of(NodeId node, List<LogEntry> entries);
     }
 
-    private static Defect writing(EntriesMutation mutation) {
+    private static Defect mutatingWrites(EntriesMutation mutation) {
         return new Defect() {
             @Override
-            public LogWrite writing(NodeId node, LogWrite write) {
+            public LogWrite onWrite(NodeId node, LogWrite write) {
                 return new LogWrite(write.hardState(), mutation.of(node, write.entries()));
             }
         };
@@ -196,11 +196,11 @@ final class PlantedDefects {
     }
 
     private static Defect entriesAreSkipped() {
-        return committed((node, entries) -> entries.size() > 1 ? entries.subList(1, entries.size()) : entries);
+        return mutatingCommitted((node, entries) -> entries.size() > 1 ? entries.subList(1, entries.size()) : entries);
     }
 
     private static Defect moreIsAppliedThanCommitted() {
-        return committed((node, entries) -> {
+        return mutatingCommitted((node, entries) -> {
             var more = new ArrayList<>(entries);
             LogPosition last = entries.getLast().position();
             more.add(LogEntry.chained(
@@ -210,17 +210,17 @@ final class PlantedDefects {
     }
 
     private static Defect oneStateDropsCommands() {
-        return committed((node, entries) -> node.equals(SICK)
-                ? entries.stream().map(PlantedDefects::emptied).toList()
+        return mutatingCommitted((node, entries) -> node.equals(FAULTY_NODE)
+                ? entries.stream().map(PlantedDefects::asNoOp).toList()
                 : entries);
     }
 
-    private static LogEntry emptied(LogEntry entry) {
+    private static LogEntry asNoOp(LogEntry entry) {
         return new LogEntry(entry.position(), LogEntry.Kind.NOOP, entry.stampMicros(), new byte[0], entry.chain());
     }
 
     private static Defect requestIdsAreForgotten() {
-        return requests(
+        return mutatingRequests(
                 (index, request) -> new Request(request.requestId() + "@" + index, request.actor(), request.command()));
     }
 
@@ -228,8 +228,8 @@ final class PlantedDefects {
         Request of(long index, Request request);
     }
 
-    static Defect requests(RequestMutation mutation) {
-        return committed((node, entries) -> entries.stream()
+    static Defect mutatingRequests(RequestMutation mutation) {
+        return mutatingCommitted((node, entries) -> entries.stream()
                 .map(entry -> entry.kind() == LogEntry.Kind.NOOP ? entry : mutated(entry, mutation))
                 .toList());
     }
@@ -239,10 +239,10 @@ final class PlantedDefects {
         return new LogEntry(entry.position(), entry.kind(), entry.stampMicros(), command, entry.chain());
     }
 
-    private static Defect committed(EntriesMutation mutation) {
+    private static Defect mutatingCommitted(EntriesMutation mutation) {
         return new Defect() {
             @Override
-            public List<LogEntry> committed(NodeId node, List<LogEntry> committed) {
+            public List<LogEntry> onCommit(NodeId node, List<LogEntry> committed) {
                 return mutation.of(node, committed);
             }
         };
@@ -255,16 +255,19 @@ final class PlantedDefects {
     private static Defect oldTermsAreCounted() {
         return new Defect() {
             @Override
-            public NodeObservation standing(NodeObservation is) {
-                return is.leads()
+            public NodeObservation onObservation(NodeObservation is) {
+                return is.isLeader()
                         ? new NodeObservation(
-                                is.id(), is.life(), withCommit(is.status(), agreed(is.status())), is.appliedIndex())
+                                is.id(),
+                                is.incarnation(),
+                                withCommit(is.status(), majorityIndex(is.status())),
+                                is.appliedIndex())
                         : is;
             }
         };
     }
 
-    private static long agreed(RaftStatus leader) {
+    private static long majorityIndex(RaftStatus leader) {
         var matches = new ArrayList<Long>(List.of(leader.last().index()));
         leader.peers().stream()
                 .filter(peer -> leader.membership().membership().isVoter(peer.id()))
@@ -282,7 +285,7 @@ final class PlantedDefects {
                 status.last(),
                 status.lastChain(),
                 Math.max(status.commitIndex(), index),
-                Math.max(status.heardCommitIndex(), index),
+                Math.max(status.knownCommitIndex(), index),
                 status.base(),
                 status.membership(),
                 status.peers());
@@ -290,23 +293,23 @@ final class PlantedDefects {
 
     /**
      * Fills the disks with uncommitted membership changes. The invariant also fails if either of the first two checks
-     * is removed from MemberChanges.
+     * is removed from MemberChangeHandler.
      */
     private static Defect everyCommandChangesMembers() {
-        return writing((node, entries) -> entries.stream()
-                .map(entry -> entry.kind() == LogEntry.Kind.COMMAND ? changing(entry) : entry)
+        return mutatingWrites((node, entries) -> entries.stream()
+                .map(entry -> entry.kind() == LogEntry.Kind.COMMAND ? asMemberChange(entry) : entry)
                 .toList());
     }
 
-    private static LogEntry changing(LogEntry entry) {
+    private static LogEntry asMemberChange(LogEntry entry) {
         return new LogEntry(
                 entry.position(), LogEntry.Kind.MEMBERS, entry.stampMicros(), Membership.NONE.encode(), entry.chain());
     }
 
-    private static Defect leadersGoByTheirOwnClock() {
+    private static Defect leadersUseOwnClock() {
         return new Defect() {
             @Override
-            public boolean clocksAreSecret() {
+            public boolean withholdsClockReadings() {
                 return true;
             }
         };
@@ -315,30 +318,30 @@ final class PlantedDefects {
     private static Defect nobodyIsAnswered() {
         return new Defect() {
             @Override
-            public boolean answersNobody() {
+            public boolean dropsAnswers() {
                 return true;
             }
         };
     }
 
-    private static Defect readsAskNobody() {
+    private static Defect readsSkipQuorum() {
         return new Defect() {
             @Override
-            public ReadLevel level(ReadLevel level) {
+            public ReadLevel onRead(ReadLevel level) {
                 return new ReadLevel.AtLeast(0);
             }
         };
     }
 
-    private static Defect unknownIsCalledDone() {
+    private static Defect unknownIsReportedAsDone() {
         return answeringUnknown(new AppliedProposal(LogPosition.NONE, done(new Outcome.Done())));
     }
 
-    private static Defect unknownIsCalledRefused() {
+    private static Defect unknownIsReportedAsRefused() {
         return answeringUnknown(new ProposalOutcome.Refused("it took long"));
     }
 
-    private static Defect unknownIsCalledReserved() {
+    private static Defect unknownIsReportedAsReserved() {
         var slot = new Slot(Instant.parse("2026-07-01T00:00:00Z"), Instant.parse("2026-07-01T01:00:00Z"));
         var reservation = new Reservation(
                 new ReservationId(1_000_000),
@@ -349,18 +352,18 @@ final class PlantedDefects {
                 Instant.EPOCH,
                 Optional.empty(),
                 Optional.empty(),
-                ReservationDetails.USUAL);
+                ReservationDetails.DEFAULT);
         return answeringUnknown(new AppliedProposal(LogPosition.NONE, done(new Outcome.Reserved(reservation))));
     }
 
     private static Answer done(Outcome outcome) {
-        return new SeatAnswer(outcome, LogPosition.NONE);
+        return new CommandAnswer(outcome, LogPosition.NONE);
     }
 
     private static Defect answeringUnknown(ProposalOutcome instead) {
         return new Defect() {
             @Override
-            public ProposalOutcome answering(ProposalOutcome result) {
+            public ProposalOutcome onAnswer(ProposalOutcome result) {
                 return result instanceof ProposalOutcome.Unknown ? instead : result;
             }
         };

@@ -25,13 +25,13 @@ class PlantedDefectsTest {
     @ParameterizedTest
     @EnumSource(Invariant.class)
     void eachInvariantDetectsItsInjectedDefect(Invariant invariant) {
-        Optional<InvariantBroken> found = LongStream.rangeClosed(firstSeed(invariant), SEEDS_MAX)
-                .mapToObj(
-                        seed -> broken(scenario(invariant, seed), Set.of(invariant), PlantedDefects.against(invariant)))
+        Optional<InvariantViolation> found = LongStream.rangeClosed(firstSeed(invariant), SEEDS_MAX)
+                .mapToObj(seed ->
+                        broken(scenario(invariant, seed), Set.of(invariant), PlantedDefects.violating(invariant)))
                 .flatMap(Optional::stream)
                 .findFirst();
 
-        assertThat(found).map(InvariantBroken::invariant).contains(invariant);
+        assertThat(found).map(InvariantViolation::invariant).contains(invariant);
     }
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ class PlantedDefectsTest {
 
         assertThat(LongStream.rangeClosed(1, SEEDS_MAX)
                         .mapToObj(seed -> new Scenario(seed, 3, 3_000, faults, workload))
-                        .anyMatch(scenario -> broken(scenario, Set.of(invariant), PlantedDefects.against(invariant))
+                        .anyMatch(scenario -> broken(scenario, Set.of(invariant), PlantedDefects.violating(invariant))
                                 .isPresent()))
                 .isTrue();
     }
@@ -81,7 +81,7 @@ class PlantedDefectsTest {
         var checked = EnumSet.noneOf(Invariant.class);
         for (long seed = 1; seed <= 10 && checked.size() < Invariant.values().length; seed++) {
             checked.addAll(Simulation.run(new Scenario(seed, 3, 8_000, Set.of(Fault.LOSS, Fault.CRASH)))
-                    .watch()
+                    .checker()
                     .checks()
                     .keySet());
         }
@@ -125,11 +125,11 @@ class PlantedDefectsTest {
     }
 
     /** Returns the violated invariant, if any. Exceptions from the production code's own checks don't count. */
-    private static Optional<InvariantBroken> broken(Scenario scenario, Set<Invariant> watched, Defect defect) {
+    private static Optional<InvariantViolation> broken(Scenario scenario, Set<Invariant> watched, Defect defect) {
         try {
             new SimulatedCluster(scenario, watched, defect).run();
             return Optional.empty();
-        } catch (InvariantBroken broken) {
+        } catch (InvariantViolation broken) {
             return Optional.of(broken);
         } catch (RuntimeException noticed) {
             return Optional.empty();

@@ -18,7 +18,7 @@ final class PlantedDiskDefects {
         SortedMap<NodeId, Long> first = new TreeMap<>();
         return new Defect() {
             @Override
-            public Envelope arriving(NodeId from, Envelope envelope) {
+            public Envelope onMessage(NodeId from, Envelope envelope) {
                 return switch (envelope.message()) {
                     case Message.Appended said -> {
                         first.putIfAbsent(from, said.disk());
@@ -48,14 +48,14 @@ final class PlantedDiskDefects {
 
     /** Omits the request ids from snapshots. */
     static Defect snapshotsForgetRequests() {
-        return sending(change -> new StateChange(
-                change.applied(), change.events(), change.forgotten(), List.of(), change.requestsKeptFrom()));
+        return mutatingSnapshots(change -> new StateChange(
+                change.applied(), change.events(), change.evicted(), List.of(), change.requestsKeptFrom()));
     }
 
     /** Omits the events from snapshots. */
     static Defect snapshotsForgetEvents() {
-        return sending(change -> new StateChange(
-                change.applied(), List.of(), change.forgotten(), change.requests(), change.requestsKeptFrom()));
+        return mutatingSnapshots(change -> new StateChange(
+                change.applied(), List.of(), change.evicted(), change.requests(), change.requestsKeptFrom()));
     }
 
     /**
@@ -65,16 +65,16 @@ final class PlantedDiskDefects {
     static Defect leadersInstallWhatTheySend() {
         return new Defect() {
             @Override
-            public boolean installsWhatItSends() {
+            public boolean installsOwnSnapshot() {
                 return true;
             }
         };
     }
 
-    private static Defect sending(UnaryOperator<StateChange> mutation) {
+    private static Defect mutatingSnapshots(UnaryOperator<StateChange> mutation) {
         return new Defect() {
             @Override
-            public SimulatedSnapshot sent(SimulatedSnapshot snapshot) {
+            public SimulatedSnapshot onSnapshotSend(SimulatedSnapshot snapshot) {
                 return new SimulatedSnapshot(
                         snapshot.meta(),
                         snapshot.changes().stream().map(mutation).toList());

@@ -3,16 +3,16 @@ package dlsms.sim;
 import static dlsms.sim.Invariant.CHECK_IN_IS_PROVEN;
 import static dlsms.sim.Invariant.PASSAGE_NEVER_BACK;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class PresenceInvariants {
     private static final Comparator<Passage> ORDER =
             Comparator.comparing(Passage::time).thenComparing(Passage::number);
 
-    private final Watch watch;
+    private final InvariantChecker checker;
 
     /** Each user's newest gate passage, keyed by the log index at which it became the newest. */
     private final SortedMap<UserId, NavigableMap<Long, Passage>> passages = new TreeMap<>();
@@ -47,16 +47,16 @@ final class PresenceInvariants {
     private final SortedSet<ReservationId> reported = new TreeSet<>();
     private boolean areScreensOff;
 
-    PresenceInvariants(Watch watch) {
-        this.watch = watch;
+    PresenceInvariants(InvariantChecker watch) {
+        this.checker = watch;
     }
 
     /** @param needsNoProof whether a reservation is outside the area that needs a code */
-    void follow(RegularsLog.Accepted done, Predicate<Reservation> needsNoProof) {
+    void onAccepted(PresenceLog.Accepted done, Predicate<Reservation> needsNoProof) {
         switch (done.command()) {
             case PresenceCommand.SuspendPresence suspend -> areScreensOff = true;
             case PresenceCommand.SeeScreen see -> areScreensOff = false;
-            case PresenceCommand.PassGate pass -> passed(done, pass);
+            case PresenceCommand.PassGate pass -> onPassage(done, pass);
             case PresenceCommand.ReportEmpty report -> done.reservations().forEach(each -> reported.add(each.id()));
             default -> {}
         }
@@ -64,7 +64,7 @@ final class PresenceInvariants {
             boolean isThere = each.status() == Reservation.Status.CHECKED_IN && !each.isAway();
             boolean isNew = isThere && checkedIn.put(each.id(), each) == null && !needsNoCommand(each);
             if ((isNew || isThere && reported.remove(each.id())) && !needsNoProof.test(each)) {
-                watch.holds(CHECK_IN_IS_PROVEN, areScreensOff || isProven(done, each), () -> "no proof in " + done);
+                checker.check(CHECK_IN_IS_PROVEN, areScreensOff || isProven(done, each), () -> "no proof in " + done);
             }
         }
     }
@@ -78,14 +78,14 @@ final class PresenceInvariants {
                                 && !Collections.disjoint(before.members(), reservation.members()));
     }
 
-    private void passed(RegularsLog.Accepted done, PresenceCommand.PassGate pass) {
-        Optional<Passage> before = newest(pass.user(), done.index());
+    private void onPassage(PresenceLog.Accepted done, PresenceCommand.PassGate pass) {
+        Optional<Passage> before = newestPassage(pass.user(), done.index());
         boolean isNewer = before.stream().allMatch(known -> ORDER.compare(pass.passage(), known) > 0);
         boolean isOutdated = done.outcome() instanceof Outcome.Done;
         // An older entry may still check in or withdraw a no-show.
         boolean isExpected =
                 isNewer ? !isOutdated : isOutdated || pass.passage().entered();
-        watch.holds(PASSAGE_NEVER_BACK, isExpected, () -> "after " + before + " comes " + done);
+        checker.check(PASSAGE_NEVER_BACK, isExpected, () -> "after " + before + " comes " + done);
         if (pass.passage().entered()) {
             entered.add(pass.user());
         }
@@ -94,33 +94,35 @@ final class PresenceInvariants {
         }
     }
 
-    private Optional<Passage> newest(UserId user, long index) {
+    private Optional<Passage> newestPassage(UserId user, long index) {
         return Optional.ofNullable(passages.get(user))
                 .map(all -> all.floorEntry(index))
                 .map(Map.Entry::getValue);
     }
 
-    private boolean isProven(RegularsLog.Accepted done, Reservation there) {
+    private boolean isProven(PresenceLog.Accepted done, Reservation there) {
         boolean hasProof = switch (done.command()) {
-            case SeatCommand.CheckIn in -> in.proof().equals(Optional.of(Proof.CODE));
-            case SeatCommand.SitDown down -> down.proof().equals(Optional.of(Proof.CODE));
+            case LibraryCommand.CheckIn in -> in.proof().equals(Optional.of(Proof.CODE));
+            case LibraryCommand.SitDown down -> down.proof().equals(Optional.of(Proof.CODE));
             case PresenceCommand.Arrive arrive -> true;
             case PresenceCommand.PassGate pass -> pass.passage().entered();
             default -> false;
         };
         return hasProof
-                || newest(there.user(), done.index()).filter(Passage::entered).isPresent();
+                || newestPassage(there.user(), done.index())
+                        .filter(Passage::entered)
+                        .isPresent();
     }
 
-    void look(long index, SeatState state) {
-        for (User user : RegularWishes.users(state)) {
-            Optional<Passage> stored = user.standing().history().passage();
-            Optional<Passage> newest = newest(user.id(), index);
-            watch.holds(PASSAGE_NEVER_BACK, stored.equals(newest), () -> stored + " is stored instead of " + newest);
+    void check(long index, LibraryState state) {
+        for (User user : PresenceCommandGenerator.users(state)) {
+            Optional<Passage> stored = user.details().history().passage();
+            Optional<Passage> newest = newestPassage(user.id(), index);
+            checker.check(PASSAGE_NEVER_BACK, stored.equals(newest), () -> stored + " is stored instead of " + newest);
         }
-        for (Reservation each : RegularWishes.open(state)) {
+        for (Reservation each : PresenceCommandGenerator.openReservations(state)) {
             if (each.status() == Reservation.Status.CHECKED_IN) {
-                watch.holds(
+                checker.check(
                         CHECK_IN_IS_PROVEN,
                         checkedIn.containsKey(each.id()) || needsNoCommand(each),
                         () -> "no command has checked in " + each);

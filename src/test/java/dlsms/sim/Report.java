@@ -8,7 +8,7 @@ import java.util.SortedMap;
  * @param events the number of events, including those of the final convergence
  * @param faults how often each fault occurred
  * @param checks how often invariants were checked
- * @param accepted the number of accepted commands of {@link Regulars}, by kind
+ * @param accepted the number of accepted commands of {@link PresenceClients}, by kind
  * @param commands the number of accepted commands of all callers, by class
  * @param logHash the hash of all lines of the event log
  */

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReturningNodeTest {
 
     /** Returns clusters whose election timeout is long compared with a disk write and a round trip. */
-    static Stream<Scene> scenes() {
+    static Stream<ControlledCluster> scenes() {
         return LongStream.rangeClosed(1, 20)
-                .mapToObj(seed -> Scene.of(5, seed))
+                .mapToObj(seed -> ControlledCluster.of(5, seed))
                 .filter(scene -> scene.electionMicros() >= 200_000);
     }
 
@@ -25,7 +25,7 @@ class ReturningNodeTest {
      */
     @ParameterizedTest
     @MethodSource("scenes")
-    void newLeaderWaitsForANodeThatHasJustRestarted(Scene scene) {
+    void newLeaderWaitsForANodeThatHasJustRestarted(ControlledCluster scene) {
         SimulatedNode old = scene.leader();
         List<SimulatedNode> others = scene.allBut(old);
         SimulatedNode returning = others.getFirst();
@@ -38,11 +38,11 @@ class ReturningNodeTest {
         scene.world().network().cut(link);
         returning.start();
 
-        scene.pass(scene.electionMicros() * 3 / 2);
-        scene.world().network().mend(link);
+        scene.advance(scene.electionMicros() * 3 / 2);
+        scene.world().network().heal(link);
 
-        scene.write(next, Scene.register("r1", "S1"));
-        assertThat(next.standing().leads()).isTrue();
+        scene.write(next, ControlledCluster.register("r1", "S1"));
+        assertThat(next.observe().isLeader()).isTrue();
         assertThat(scene.term(next)).isEqualTo(term);
     }
 
@@ -52,7 +52,7 @@ class ReturningNodeTest {
      */
     @ParameterizedTest
     @MethodSource("scenes")
-    void leaderKeepsLeadershipDuringARollingRestartOfFollowers(Scene scene) {
+    void leaderKeepsLeadershipDuringARollingRestartOfFollowers(ControlledCluster scene) {
         SimulatedNode leader = scene.leader();
         long term = scene.term(leader);
         SimulatedNode dead = scene.allBut(leader).getFirst();
@@ -60,16 +60,16 @@ class ReturningNodeTest {
 
         for (SimulatedNode follower : scene.allBut(leader, dead)) {
             follower.stop();
-            scene.pass(scene.electionMicros() * 3);
-            scene.write(leader, Scene.register("r-" + follower.id(), "S-" + follower.id()));
+            scene.advance(scene.electionMicros() * 3);
+            scene.write(leader, ControlledCluster.register("r-" + follower.id(), "S-" + follower.id()));
             follower.start();
             scene.await(
                     follower.id() + " hears a leader",
                     () -> follower.isUp()
-                            && follower.standing().status().leader().isPresent());
+                            && follower.observe().status().leader().isPresent());
         }
 
-        assertThat(leader.standing().leads()).isTrue();
+        assertThat(leader.observe().isLeader()).isTrue();
         assertThat(scene.term(leader)).isEqualTo(term);
     }
 }

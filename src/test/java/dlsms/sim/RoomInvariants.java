@@ -4,15 +4,15 @@ import static dlsms.sim.Invariant.GUEST_IN_ONE_ROOM;
 import static dlsms.sim.Invariant.PENDING_IS_NOT_USED;
 import static dlsms.sim.Invariant.PENDING_IS_NO_NO_SHOW;
 
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -24,25 +24,25 @@ import java.util.TreeSet;
 /** Derives from the commands alone what each room reservation waits for, and checks outcomes and states against it. */
 final class RoomInvariants {
 
-    private final Watch watch;
+    private final InvariantChecker checker;
     private final SortedMap<ReservationId, Meeting> meetings = new TreeMap<>();
     private final SortedSet<ReservationId> approved = new TreeSet<>();
     private final SortedSet<ReservationId> checkedIn = new TreeSet<>();
     private final SortedSet<ReservationId> settledOnce = new TreeSet<>();
 
-    private record Meeting(Reservation made, SortedSet<UserId> confirmed) {}
+    private record Meeting(Reservation reservation, SortedSet<UserId> confirmed) {}
 
-    RoomInvariants(Watch watch) {
-        this.watch = watch;
+    RoomInvariants(InvariantChecker watch) {
+        this.checker = watch;
     }
 
     boolean isRoom(Reservation reservation) {
         return meetings.containsKey(ReservationDetails.Origin.of(reservation).id());
     }
 
-    void follow(RegularsLog.Accepted done) {
+    void onAccepted(PresenceLog.Accepted done) {
         switch (done.command()) {
-            case SeatCommand.Reserve reserve
+            case LibraryCommand.Reserve reserve
             when !reserve.party().isAlone() ->
                 done.reservations().forEach(made -> meetings.put(made.id(), new Meeting(made, new TreeSet<>())));
             case PartyCommand command
@@ -57,7 +57,7 @@ final class RoomInvariants {
                 ReservationId first = ReservationDetails.Origin.of(each).id();
                 // A tick checks in a host who is inside, so the first outcome that shows it may come later.
                 boolean wasSettled = each.isCheckedInByGate() ? settledOnce.contains(first) : isSettled(first);
-                watch.holds(PENDING_IS_NOT_USED, wasSettled, () -> "the room still waits in " + done);
+                checker.check(PENDING_IS_NOT_USED, wasSettled, () -> "the room still waits in " + done);
             }
         }
     }
@@ -78,14 +78,14 @@ final class RoomInvariants {
         return approved.contains(id) && !meetings.get(id).confirmed().isEmpty();
     }
 
-    void look(SeatState state) {
-        RegularWishes.users(state).forEach(this::noShowsWereSettled);
-        List<Reservation> open = RegularWishes.open(state);
+    void check(LibraryState state) {
+        PresenceCommandGenerator.users(state).forEach(this::checkNoShowsWereSettled);
+        List<Reservation> open = PresenceCommandGenerator.openReservations(state);
         for (Reservation one : open) {
             open.stream()
                     .filter(other ->
                             !other.user().equals(one.user()) && other.slot().overlaps(one.slot()))
-                    .forEach(other -> watch.holds(
+                    .forEach(other -> checker.check(
                             GUEST_IN_ONE_ROOM,
                             Collections.disjoint(confirmed(one), confirmed(other)),
                             () -> "a guest is in " + one + " and in " + other));
@@ -93,15 +93,15 @@ final class RoomInvariants {
     }
 
     /** Checks that no room no-show was still pending. Accounts store each no-show as the reservation's start time. */
-    private void noShowsWereSettled(User user) {
-        List<Instant> noShows = user.standing().noShows();
+    private void checkNoShowsWereSettled(User user) {
+        List<Instant> noShows = user.details().noShows();
         boolean wereSettled = noShows.stream()
                 .allMatch(start -> meetings.values().stream()
-                        .map(Meeting::made)
+                        .map(Meeting::reservation)
                         .anyMatch(made -> made.user().equals(user.id())
                                 && made.slot().start().equals(start)
                                 && isSettled(made.id())));
-        watch.holds(PENDING_IS_NO_NO_SHOW, wereSettled, () -> user.id() + " has the no-shows " + noShows);
+        checker.check(PENDING_IS_NO_NO_SHOW, wereSettled, () -> user.id() + " has the no-shows " + noShows);
     }
 
     private static List<UserId> confirmed(Reservation reservation) {

@@ -25,11 +25,11 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
     /** Returns the scenario of a seed, with a random length and a random set of faults. */
     static Scenario of(long seed) {
         var dice = new SplittableRandom(seed);
-        return new Scenario(seed, NODES, dice.nextInt(EVENTS_MIN, EVENTS_MAX), drawn(dice), Workload.of(seed));
+        return new Scenario(seed, NODES, dice.nextInt(EVENTS_MIN, EVENTS_MAX), randomFaults(dice), Workload.of(seed));
     }
 
     // Picks a random set of faults. Half of the seeds get all faults.
-    private static Set<Fault> drawn(RandomGenerator dice) {
+    private static Set<Fault> randomFaults(RandomGenerator dice) {
         double share = dice.nextBoolean() ? 1 : dice.nextDouble();
         var faults = EnumSet.noneOf(Fault.class);
         for (Fault fault : Fault.values()) {
@@ -46,15 +46,15 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
 
     SimulatedNetwork.Quality quality(RandomGenerator dice) {
         return new SimulatedNetwork.Quality(
-                has(Fault.LOSS) ? seldomMuch(dice, 0.4) : 0,
-                has(Fault.DELAY) ? seldomMuch(dice, 0.6) : 0,
+                has(Fault.LOSS) ? mostlySmall(dice, 0.4) : 0,
+                has(Fault.DELAY) ? mostlySmall(dice, 0.6) : 0,
                 dice.nextLong(5_000, 1_200_000),
-                has(Fault.DUPLICATION) ? seldomMuch(dice, 0.5) : 0,
+                has(Fault.DUPLICATION) ? mostlySmall(dice, 0.5) : 0,
                 has(Fault.REORDERING));
     }
 
     // Returns a random value that is usually small, because a run in which everything fails tests nothing.
-    private static double seldomMuch(RandomGenerator dice, double max) {
+    private static double mostlySmall(RandomGenerator dice, double max) {
         double share = dice.nextDouble();
         return share * share * max;
     }
@@ -89,16 +89,16 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
 
     /** Picks the maximum time that a node is busy after a turn. */
     long busyMicrosMax(RandomGenerator dice) {
-        return has(Fault.SLOW_TURNS) ? 1 + (long) (seldomMuch(dice, 60_000)) : 1;
+        return has(Fault.SLOW_TURNS) ? 1 + (long) (mostlySmall(dice, 60_000)) : 1;
     }
 
     @Override
     public String toString() {
         return "--seed " + seed + " --nodes " + nodes + " --events " + events + " --workload " + workload + " --faults "
-                + names();
+                + faultNames();
     }
 
-    private String names() {
+    private String faultNames() {
         return faults.isEmpty()
                 ? "NONE"
                 : String.join(",", faults.stream().map(Enum::name).toList());

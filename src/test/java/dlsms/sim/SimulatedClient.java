@@ -2,14 +2,14 @@ package dlsms.sim;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.ProposalOutcome;
 import dlsms.engine.node.ReadLevel;
@@ -25,14 +25,14 @@ import java.util.random.RandomGenerator;
  * and checks that its reads reflect all acknowledged writes.
  */
 final class SimulatedClient {
-    private static final long TRAVEL_MICROS_MAX = 2_000;
+    private static final long LATENCY_MICROS_MAX = 2_000;
     private static final long DEADLINE_MICROS = 1_000_000;
-    private static final long PATIENCE_MICROS = 1_200_000;
+    private static final long TIMEOUT_MICROS = 1_200_000;
 
-    private record Write(String request, byte[] command, SeatCommand meant, long floorBefore) {}
+    private record Write(String requestId, byte[] command, LibraryCommand decoded, long minVisibleIndex) {}
 
     /** The client's next action. */
-    private enum Steps {
+    private enum Phase {
         ANYTHING,
         PROBE_WRITES,
         PROBE_READS,
@@ -42,30 +42,30 @@ final class SimulatedClient {
     private final String name;
     private final World world;
     private final History history;
-    private final Wishes wishes;
-    private final RandomGenerator dice;
+    private final ClientCommandGenerator generator;
+    private final RandomGenerator random;
     private final Supplier<List<SimulatedNode>> targets;
-    private final List<Reservation> own = new ArrayList<>();
+    private final List<Reservation> ownReservations = new ArrayList<>();
     private final double readShare;
     private long requests;
     // The number of the awaited answer, used to ignore answers that arrive after a timeout.
-    private long awaited;
+    private long awaitedAnswer;
     private boolean stopped;
-    private Steps steps = Steps.ANYTHING;
+    private Phase phase = Phase.ANYTHING;
 
     /** Creates a client that sends each attempt to a random one of the current {@code targets}. */
     SimulatedClient(int number, World world, RandomGenerator dice, Supplier<List<SimulatedNode>> targets) {
         this.name = "client" + number;
         this.world = world;
         this.history = world.invariants().history();
-        this.wishes = new Wishes(number, dice);
-        this.dice = dice;
+        this.generator = new ClientCommandGenerator(number, dice);
+        this.random = dice;
         this.readShare = dice.nextDouble();
         this.targets = targets;
     }
 
     void start() {
-        world.timeline().in(dice.nextLong(200_000), this::act);
+        world.timeline().scheduleIn(random.nextLong(200_000), this::act);
     }
 
     /** Stops the client after its current request. */
@@ -75,28 +75,28 @@ final class SimulatedClient {
 
     /** Makes one write and then one read, retrying each until it succeeds. */
     void probe() {
-        steps = Steps.PROBE_WRITES;
-        write(new Wishes.Wish(
-                new Actor(new UserId(0), Role.STAFF, name), new SeatCommand.Operation("probe", "simulator")));
+        phase = Phase.PROBE_WRITES;
+        write(new ClientCommandGenerator.ClientCommand(
+                new Actor(new UserId(0), Role.STAFF, name), new LibraryCommand.Operation("probe", "simulator")));
     }
 
     /** Returns whether the write and the read of {@link #probe} have succeeded. */
     boolean isDone() {
-        return steps == Steps.PROBE_DONE;
+        return phase == Phase.PROBE_DONE;
     }
 
-    private void finished(boolean succeeded) {
-        switch (steps) {
-            case ANYTHING -> world.timeline().in(dice.nextLong(40_000), this::act);
+    private void onFinished(boolean succeeded) {
+        switch (phase) {
+            case ANYTHING -> world.timeline().scheduleIn(random.nextLong(40_000), this::act);
             case PROBE_WRITES -> {
-                steps = Steps.PROBE_READS;
+                phase = Phase.PROBE_READS;
                 read();
             }
             case PROBE_READS -> {
                 if (succeeded) {
-                    steps = Steps.PROBE_DONE;
+                    phase = Phase.PROBE_DONE;
                 } else {
-                    world.timeline().in(dice.nextLong(40_000), this::read);
+                    world.timeline().scheduleIn(random.nextLong(40_000), this::read);
                 }
             }
             case PROBE_DONE -> {}
@@ -107,134 +107,135 @@ final class SimulatedClient {
         if (stopped) {
             return;
         }
-        if (!wishes.isFounding() && dice.nextDouble() < readShare) {
+        if (!generator.isSettingUp() && random.nextDouble() < readShare) {
             read();
         } else {
-            Wishes.Wish wish = wishes.next(own);
-            changed(wish.command()).ifPresent(reservation -> {
-                own.removeIf(each -> each.id().equals(reservation));
-                history.cancelling(reservation);
+            ClientCommandGenerator.ClientCommand wish = generator.next(ownReservations);
+            changedReservation(wish.command()).ifPresent(reservation -> {
+                ownReservations.removeIf(each -> each.id().equals(reservation));
+                history.recordCancellation(reservation);
             });
             write(wish);
         }
     }
 
     /** Returns the reservation that the command changes or removes, if any. */
-    private static Optional<ReservationId> changed(SeatCommand command) {
+    private static Optional<ReservationId> changedReservation(LibraryCommand command) {
         return switch (command) {
-            case SeatCommand.Cancel(ReservationId id) -> Optional.of(id);
-            case SeatCommand.Move move -> Optional.of(move.reservation());
-            case SeatCommand.ChangeEnd change -> Optional.of(change.reservation());
+            case LibraryCommand.Cancel(ReservationId id) -> Optional.of(id);
+            case LibraryCommand.Move move -> Optional.of(move.reservation());
+            case LibraryCommand.ChangeEnd change -> Optional.of(change.reservation());
             default -> Optional.empty();
         };
     }
 
     /** Proposes a command and retries until it is answered or the client gives up. */
-    private void write(Wishes.Wish wish) {
+    private void write(ClientCommandGenerator.ClientCommand wish) {
         requests += 1;
         String request = name + "/" + requests;
         byte[] encoded = CommandCodec.encode(new Request(request, wish.actor(), wish.command()));
-        attempt(new Write(request, encoded, wish.command(), history.floor()));
+        attempt(new Write(request, encoded, wish.command(), history.minVisibleIndex()));
     }
 
     private void attempt(Write write) {
         SimulatedNode node = anyNode();
-        long waited = expectAnswer(() -> unknown(write));
-        world.timeline().in(dice.nextLong(TRAVEL_MICROS_MAX), () -> {
+        long waited = expectAnswer(() -> onUnknown(write));
+        world.timeline().scheduleIn(random.nextLong(LATENCY_MICROS_MAX), () -> {
             if (!node.isUp()) {
-                answer(waited, node, () -> retry(write));
+                deliverAnswer(waited, node, () -> retry(write));
                 return;
             }
-            world.log().line(name + " asks " + node.id() + ": " + write.request() + " " + write.meant());
-            history.attempted(write.request());
+            world.log().add(name + " asks " + node.id() + ": " + write.requestId() + " " + write.decoded());
+            history.recordAttempt(write.requestId());
             node.propose(write.command(), DEADLINE_MICROS)
-                    .thenAccept(result -> answer(waited, node, () -> answered(write, result)));
+                    .thenAccept(result -> deliverAnswer(waited, node, () -> onOutcome(write, result)));
         });
     }
 
-    private void answered(Write write, ProposalOutcome result) {
-        world.log().line(name + " hears of " + write.request() + ": " + result);
+    private void onOutcome(Write write, ProposalOutcome result) {
+        world.log().add(name + " hears of " + write.requestId() + ": " + result);
         switch (result) {
             case AppliedProposal applied -> {
-                acknowledged(write, SeatAnswer.of(applied.answer()).outcome());
-                finished(true);
+                onAcknowledged(write, CommandAnswer.of(applied.answer()).outcome());
+                onFinished(true);
             }
-            case ProposalOutcome.Refused refused -> refused(write);
-            case ProposalOutcome.Busy busy -> refused(write);
-            case ProposalOutcome.Unknown unknown -> unknown(write);
+            case ProposalOutcome.Refused refused -> onRefused(write);
+            case ProposalOutcome.Busy busy -> onRefused(write);
+            case ProposalOutcome.Unknown unknown -> onUnknown(write);
         }
     }
 
-    private void refused(Write write) {
-        history.refused(write.request());
-        unknown(write);
+    private void onRefused(Write write) {
+        history.recordRefusal(write.requestId());
+        onUnknown(write);
     }
 
-    private void unknown(Write write) {
-        boolean insists = steps != Steps.ANYTHING || wishes.insistsOn(write.meant());
-        if (!insists && dice.nextInt(20) == 0) {
-            finished(false);
+    private void onUnknown(Write write) {
+        boolean insists = phase != Phase.ANYTHING || generator.isSetupCommand(write.decoded());
+        if (!insists && random.nextInt(20) == 0) {
+            onFinished(false);
         } else {
             retry(write);
         }
     }
 
     private void retry(Write write) {
-        world.timeline().in(dice.nextLong(100_000), () -> attempt(write));
+        world.timeline().scheduleIn(random.nextLong(100_000), () -> attempt(write));
     }
 
-    private void acknowledged(Write write, Outcome outcome) {
-        history.written(write.request(), write.floorBefore());
+    private void onAcknowledged(Write write, Outcome outcome) {
+        history.recordWrite(write.requestId(), write.minVisibleIndex());
         if (outcome instanceof Outcome.Reserved(Reservation reservation)
-                && write.meant() instanceof SeatCommand.Reserve asked) {
-            history.reserved(asked, reservation);
-            own.add(reservation);
+                && write.decoded() instanceof LibraryCommand.Reserve asked) {
+            history.recordReservation(asked, reservation);
+            ownReservations.add(reservation);
         }
         if (outcome instanceof Outcome.ReservedSeveral(List<Reservation> reservations)) {
             reservations.forEach(each -> {
-                history.reserved(new SeatCommand.Reserve(each.user(), each.seat(), each.slot()), each);
-                own.add(each);
+                history.recordReservation(new LibraryCommand.Reserve(each.user(), each.seat(), each.slot()), each);
+                ownReservations.add(each);
             });
         }
     }
 
     private void read() {
         SimulatedNode node = anyNode();
-        Optional<Reservation> sought = history.anyAcknowledged(dice);
-        long floorBefore = history.floor();
+        Optional<Reservation> sought = history.anyAcknowledged(random);
+        long floorBefore = history.minVisibleIndex();
         // A read at the highest acknowledged index must be as fresh as a linearizable read.
-        ReadLevel level = dice.nextInt(5) == 0 ? new ReadLevel.AtLeast(floorBefore) : new ReadLevel.Linearizable();
-        long waited = expectAnswer(() -> finished(false));
-        world.timeline().in(dice.nextLong(TRAVEL_MICROS_MAX), () -> {
+        ReadLevel level = random.nextInt(5) == 0 ? new ReadLevel.AtLeast(floorBefore) : new ReadLevel.Linearizable();
+        long waited = expectAnswer(() -> onFinished(false));
+        world.timeline().scheduleIn(random.nextLong(LATENCY_MICROS_MAX), () -> {
             if (!node.isUp()) {
-                answer(waited, node, () -> finished(false));
+                deliverAnswer(waited, node, () -> onFinished(false));
                 return;
             }
-            world.log().line(name + " reads at " + node.id() + ": " + level);
+            world.log().add(name + " reads at " + node.id() + ": " + level);
             node.read(level, sought, DEADLINE_MICROS)
-                    .thenAccept(result -> answer(waited, node, () -> seen(result, floorBefore, sought)));
+                    .thenAccept(result -> deliverAnswer(waited, node, () -> onReadResult(result, floorBefore, sought)));
         });
     }
 
-    private void seen(ReadResult<History.Seen> result, long floorBefore, Optional<Reservation> sought) {
-        world.log().line(name + " sees " + result);
+    private void onReadResult(
+            ReadResult<History.ReadObservation> result, long floorBefore, Optional<Reservation> sought) {
+        world.log().add(name + " sees " + result);
         switch (result) {
-            case ReadResult.Value<History.Seen>(History.Seen seen, long appliedIndex) -> {
-                history.read(seen, floorBefore, sought.isPresent() && history.isAcknowledged(sought.get()));
-                finished(true);
+            case ReadResult.Value<History.ReadObservation>(History.ReadObservation seen, long appliedIndex) -> {
+                history.checkRead(seen, floorBefore, sought.isPresent() && history.isAcknowledged(sought.get()));
+                onFinished(true);
             }
-            case ReadResult.NotConfirmed<History.Seen> notConfirmed -> finished(false);
-            case ReadResult.Busy<History.Seen> busy -> finished(false);
+            case ReadResult.NotConfirmed<History.ReadObservation> notConfirmed -> onFinished(false);
+            case ReadResult.Busy<History.ReadObservation> busy -> onFinished(false);
         }
     }
 
     /** Starts a timeout that runs {@code otherwise} if no answer arrives in time. */
     private long expectAnswer(Runnable otherwise) {
-        awaited += 1;
-        long waited = awaited;
-        world.timeline().in(PATIENCE_MICROS, () -> {
-            if (waited == awaited) {
-                awaited += 1;
+        awaitedAnswer += 1;
+        long waited = awaitedAnswer;
+        world.timeline().scheduleIn(TIMEOUT_MICROS, () -> {
+            if (waited == awaitedAnswer) {
+                awaitedAnswer += 1;
                 otherwise.run();
             }
         });
@@ -242,10 +243,10 @@ final class SimulatedClient {
     }
 
     /** Delivers an answer after a network delay, unless the client has stopped waiting for it. */
-    private void answer(long waited, SimulatedNode node, Runnable arrives) {
-        world.timeline().at(node.clock().micros() + dice.nextLong(TRAVEL_MICROS_MAX), () -> {
-            if (waited == awaited) {
-                awaited += 1;
+    private void deliverAnswer(long waited, SimulatedNode node, Runnable arrives) {
+        world.timeline().scheduleAt(node.clock().micros() + random.nextLong(LATENCY_MICROS_MAX), () -> {
+            if (waited == awaitedAnswer) {
+                awaitedAnswer += 1;
                 arrives.run();
             }
         });
@@ -253,6 +254,6 @@ final class SimulatedClient {
 
     private SimulatedNode anyNode() {
         List<SimulatedNode> nodes = targets.get();
-        return nodes.get(dice.nextInt(nodes.size()));
+        return nodes.get(random.nextInt(nodes.size()));
     }
 }

@@ -12,7 +12,7 @@ final class SimulatedClock implements Clock {
 
     private final Timeline timeline;
     private final double rate;
-    private Wrong wrong = new Wrong(0, 0, 0);
+    private WallClockError error = new WallClockError(0, 0, 0);
     private long aheadMicros;
 
     /**
@@ -20,9 +20,9 @@ final class SimulatedClock implements Clock {
      *
      * @param drift the growth of the error per microsecond
      */
-    private record Wrong(long sinceMicros, long byMicros, double drift) {
+    private record WallClockError(long sinceMicros, long offsetMicros, double drift) {
         long atMicros(long micros) {
-            return byMicros + (long) ((micros - sinceMicros) * drift);
+            return offsetMicros + (long) ((micros - sinceMicros) * drift);
         }
     }
 
@@ -32,7 +32,7 @@ final class SimulatedClock implements Clock {
     }
 
     /** Returns the true wall-clock time. */
-    static long rightMicros(Timeline timeline) {
+    static long trueWallMicros(Timeline timeline) {
         return START_WALL_MICROS + timeline.nowMicros();
     }
 
@@ -51,7 +51,7 @@ final class SimulatedClock implements Clock {
     }
 
     /** Returns the simulated time that passes while this clock advances by {@code micros}. */
-    long lasting(long micros) {
+    long toSimulatedMicros(long micros) {
         return (long) (micros / rate) + 1;
     }
 
@@ -61,11 +61,11 @@ final class SimulatedClock implements Clock {
      * @param drift the rate at which the clock also gains time; negative if it loses time
      */
     void jumpWall(long micros, double drift) {
-        wrong = new Wrong(micros(), micros, drift);
+        error = new WallClockError(micros(), micros, drift);
     }
 
     /** Resets the wall clock to the true time. */
-    void setWall() {
+    void resetWall() {
         jumpWall(0, 0);
     }
 
@@ -76,6 +76,6 @@ final class SimulatedClock implements Clock {
 
     @Override
     public long wallMicros() {
-        return START_WALL_MICROS + micros() + wrong.atMicros(micros());
+        return START_WALL_MICROS + micros() + error.atMicros(micros());
     }
 }

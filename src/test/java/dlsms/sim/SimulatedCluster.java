@@ -32,28 +32,28 @@ final class SimulatedCluster {
     private static final long SETTLING_MICROS_MAX =
             SETTLING_ELECTION_TIMEOUTS_MAX * ELECTION_TICKS_MAX * TICK.toNanos() / 1_000;
 
-    private static final int SPARES = 2;
+    private static final int SPARE_NODES = 2;
     private static final int CLIENTS_MIN = 3;
     private static final long SLOW_MICROS_MIN = 10_000;
     private static final Duration DISK_SLOW_MAX = Duration.ofSeconds(1);
 
     private final Scenario scenario;
-    private final Watch watch;
+    private final InvariantChecker checker;
     private final Timeline timeline = new Timeline();
     private final EventLog log = new EventLog(timeline);
     private final Disks disks = new Disks();
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
     private final List<SimulatedClient> clients = new ArrayList<>();
-    private final SplittableRandom dice;
-    private final Luck luck;
+    private final SplittableRandom random;
+    private final FaultSampler faultSampler;
     private final World world;
-    private final Tuning tuning;
-    private final Visitors visitors;
-    private final Regulars regulars;
+    private final SimulationSettings settings;
+    private final TimingClients timingClients;
+    private final PresenceClients presenceClients;
     private final Optional<GeneratedLoad> generated;
-    private final Chaos chaos;
+    private final RandomFaultInjector faultInjector;
     private final DiskFaults diskFaults;
-    private boolean isSlow = true;
+    private boolean areDelaysEnabled = true;
 
     SimulatedCluster(Scenario scenario) {
         this(scenario, EnumSet.allOf(Invariant.class), Defect.NONE);
@@ -62,30 +62,33 @@ final class SimulatedCluster {
     /** @param watched the invariants whose violation ends the run */
     SimulatedCluster(Scenario scenario, Set<Invariant> watched, Defect defect) {
         this.scenario = scenario;
-        this.watch = new Watch(watched);
-        this.dice = new SplittableRandom(scenario.seed());
-        this.luck = new Luck(scenario, dice.split());
-        var network = new SimulatedNetwork(timeline, dice.split(), scenario.quality(dice), luck);
+        this.checker = new InvariantChecker(watched);
+        this.random = new SplittableRandom(scenario.seed());
+        this.faultSampler = new FaultSampler(scenario, random.split());
+        var network = new SimulatedNetwork(timeline, random.split(), scenario.quality(random), faultSampler);
         Membership founders = founders();
-        var invariants = new Invariants(watch, disks, founders, timeline, scenario.workload());
-        this.world = new World(timeline, log, network, disks, invariants, defect, luck, nodes);
-        this.tuning = tuning();
-        founders.voters().forEach(this::make);
+        var invariants = new Invariants(checker, disks, founders, timeline, scenario.workload());
+        this.world = new World(timeline, log, network, disks, invariants, defect, faultSampler, nodes);
+        this.settings = settings();
+        founders.voters().forEach(this::createNode);
         if (scenario.has(Fault.MEMBER_ADDED)) {
-            spares().forEach(this::make);
+            spares().forEach(this::createNode);
         }
-        int clientCount = dice.nextInt(CLIENTS_MIN, Wishes.CLIENTS_MAX + 1);
+        int clientCount = random.nextInt(CLIENTS_MIN, ClientCommandGenerator.CLIENTS_MAX + 1);
         for (int number = 0; number < clientCount; number++) {
             clients.add(new SimulatedClient(
-                    number, world, dice.split(), () -> List.copyOf(world.nodes().values())));
+                    number,
+                    world,
+                    random.split(),
+                    () -> List.copyOf(world.nodes().values())));
         }
-        this.visitors = new Visitors(world, dice.split());
-        this.chaos = new Chaos(world, scenario, dice.split());
-        this.diskFaults = new DiskFaults(world, dice.split());
-        this.regulars = new Regulars(world, dice.split());
+        this.timingClients = new TimingClients(world, random.split());
+        this.faultInjector = new RandomFaultInjector(world, scenario, random.split());
+        this.diskFaults = new DiskFaults(world, random.split());
+        this.presenceClients = new PresenceClients(world, random.split());
         this.generated = scenario.workload()
                 .generator(scenario.seed())
-                .map(generator -> new GeneratedLoad(world, generator, dice.split()));
+                .map(generator -> new GeneratedLoad(world, generator, random.split()));
     }
 
     /** Creates the founding members, each with a disk that lists all of them. */
@@ -96,7 +99,7 @@ final class SimulatedCluster {
                     new NodeId("n" + number),
                     "n" + number + ":1",
                     Member.Role.VOTER,
-                    dice.nextLong(1, Long.MAX_VALUE)));
+                    random.nextLong(1, Long.MAX_VALUE)));
         }
         var founders = new Membership(members);
         members.forEach(each -> disks.put(each.id(), new SimulatedDisk(each.id(), each.disk(), founders)));
@@ -105,9 +108,9 @@ final class SimulatedCluster {
 
     private List<NodeId> spares() {
         List<NodeId> spares = new ArrayList<>();
-        for (int number = scenario.nodes() + 1; number <= scenario.nodes() + SPARES; number++) {
+        for (int number = scenario.nodes() + 1; number <= scenario.nodes() + SPARE_NODES; number++) {
             var id = new NodeId("n" + number);
-            disks.put(id, new SimulatedDisk(id, dice.nextLong(1, Long.MAX_VALUE), Membership.NONE));
+            disks.put(id, new SimulatedDisk(id, random.nextLong(1, Long.MAX_VALUE), Membership.NONE));
             spares.add(id);
         }
         return spares;
@@ -115,62 +118,62 @@ final class SimulatedCluster {
 
     /** Returns the shortest election timeout. */
     long electionMicros() {
-        return tuning.electionTicks() * tuning.tickMicros();
+        return settings.electionTicks() * settings.tickMicros();
     }
 
-    private Tuning tuning() {
-        int heartbeatTicks = dice.nextInt(1, 3);
-        int electionTicks = dice.nextInt(2 * heartbeatTicks, ELECTION_TICKS_MAX + 1);
+    private SimulationSettings settings() {
+        int heartbeatTicks = random.nextInt(1, 3);
+        int electionTicks = random.nextInt(2 * heartbeatTicks, ELECTION_TICKS_MAX + 1);
         var upkeep = scenario.has(Fault.SHORT_LOGS)
-                ? new NodeSettings.Upkeep(dice.nextInt(4, 30), dice.nextLong(1_024, 20_000), DISK_SLOW_MAX)
-                : NodeSettings.Upkeep.DEFAULT;
-        return new Tuning(
+                ? new NodeSettings.Maintenance(random.nextInt(4, 30), random.nextLong(1_024, 20_000), DISK_SLOW_MAX)
+                : NodeSettings.Maintenance.DEFAULT;
+        return new SimulationSettings(
                 TICK,
                 electionTicks,
                 heartbeatTicks,
-                scenario.limits(dice),
-                scenario.nodeLimits(dice),
+                scenario.limits(random),
+                scenario.nodeLimits(random),
                 upkeep,
                 scenario.workload().policy);
     }
 
-    private void make(NodeId id) {
+    private void createNode(NodeId id) {
         boolean differ = scenario.has(Fault.CLOCK_RATE);
-        scenario.faults().stream().filter(Fault::isOfNature).forEach(luck::struck);
-        var clock = new SimulatedClock(timeline, differ ? dice.nextDouble(0.999, 1.001) : 1);
-        var made = new SimulatedNode.Make(
+        scenario.faults().stream().filter(Fault::isPermanent).forEach(faultSampler::count);
+        var clock = new SimulatedClock(timeline, differ ? random.nextDouble(0.999, 1.001) : 1);
+        var made = new SimulatedNode.NodeSpec(
                 id,
-                tuning.ticking(differ ? dice.nextDouble(0.8, 1.25) : 1),
+                settings.withTickScaled(differ ? random.nextDouble(0.8, 1.25) : 1),
                 clock,
-                new DiskTrouble(clock, dice.split()),
-                writing(dice.split()),
-                resting(dice.split(), scenario.busyMicrosMax(dice)));
-        nodes.put(id, new SimulatedNode(made, world, dice.split()));
+                new DiskFaultState(clock, random.split()),
+                writeLatency(random.split()),
+                turnDelay(random.split(), scenario.busyMicrosMax(random)));
+        nodes.put(id, new SimulatedNode(made, world, random.split()));
     }
 
-    private Latency writing(SplittableRandom ownDice) {
+    private Latency writeLatency(SplittableRandom ownDice) {
         return () -> {
             long micros = ownDice.nextLong(100, 1_000);
             int number = ownDice.nextInt(400);
-            if (isSlow && scenario.has(Fault.HANGING_DISK) && number == 0) {
-                luck.struck(Fault.HANGING_DISK);
+            if (areDelaysEnabled && scenario.has(Fault.HANGING_DISK) && number == 0) {
+                faultSampler.count(Fault.HANGING_DISK);
                 return ownDice.nextLong(400_000, 5_000_000);
-            } else if (isSlow && scenario.has(Fault.SLOW_DISK) && number <= 20) {
-                luck.struck(Fault.SLOW_DISK);
+            } else if (areDelaysEnabled && scenario.has(Fault.SLOW_DISK) && number <= 20) {
+                faultSampler.count(Fault.SLOW_DISK);
                 return ownDice.nextLong(400_000);
             }
             return micros;
         };
     }
 
-    private Latency resting(SplittableRandom ownDice, long microsMax) {
+    private Latency turnDelay(SplittableRandom ownDice, long microsMax) {
         return () -> {
-            if (!isSlow || !scenario.has(Fault.SLOW_TURNS)) {
+            if (!areDelaysEnabled || !scenario.has(Fault.SLOW_TURNS)) {
                 return 0;
             }
             long micros = ownDice.nextLong(microsMax);
             if (micros > SLOW_MICROS_MIN) {
-                luck.struck(Fault.SLOW_TURNS);
+                faultSampler.count(Fault.SLOW_TURNS);
             }
             return micros;
         };
@@ -181,7 +184,7 @@ final class SimulatedCluster {
     }
 
     /** Starts the founding nodes, without clients or faults. */
-    void begin() {
+    void start() {
         world.invariants()
                 .committedMembership()
                 .voters()
@@ -193,15 +196,15 @@ final class SimulatedCluster {
         History history = world.invariants().history();
         return new Report(
                 scenario,
-                timeline.happened(),
+                timeline.eventCount(),
                 timeline.nowMicros(),
-                luck.times(),
-                watch.checks().values().stream().mapToLong(Long::longValue).sum(),
+                faultSampler.counts(),
+                checker.checks().values().stream().mapToLong(Long::longValue).sum(),
                 world.invariants().highestCommitted(),
                 newestTerm(),
                 history.writesAcknowledged(),
                 history.reads(),
-                history.acceptedOfRegulars(),
+                history.acceptedPresenceCommands(),
                 history.acceptedCommands(),
                 log.hash());
     }
@@ -213,93 +216,94 @@ final class SimulatedCluster {
                 .orElseThrow();
     }
 
-    Watch watch() {
-        return watch;
+    InvariantChecker checker() {
+        return checker;
     }
 
     EventLog log() {
         return log;
     }
 
-    /** @throws InvariantBroken if an invariant is violated; its message includes the newest events */
+    /** @throws InvariantViolation if an invariant is violated; its message includes the newest events */
     void run() {
-        begin();
+        start();
         generated.ifPresentOrElse(GeneratedLoad::start, this::startClients);
-        chaos.start();
-        for (int event = 0; event < scenario.events() && timeline.next(); event++) {}
+        faultInjector.start();
+        for (int event = 0; event < scenario.events() && timeline.runNext(); event++) {}
         settle();
     }
 
     private void startClients() {
         clients.forEach(SimulatedClient::start);
-        visitors.start();
-        regulars.start();
+        timingClients.start();
+        presenceClients.start();
     }
 
     private void settle() {
-        chaos.stop();
-        luck.stop();
+        faultInjector.stop();
+        faultSampler.stop();
         clients.forEach(SimulatedClient::stop);
-        visitors.stop();
-        regulars.stop();
+        timingClients.stop();
+        presenceClients.stop();
         generated.ifPresent(GeneratedLoad::stop);
-        world.network().perfect();
-        isSlow = false;
+        world.network().disableFaults();
+        areDelaysEnabled = false;
         List<SimulatedNode> healed = heal();
         long untilMicros = timeline.nowMicros() + SETTLING_MICROS_MAX;
-        log.line("settle with " + healed.stream().map(SimulatedNode::id).toList());
+        log.add("settle with " + healed.stream().map(SimulatedNode::id).toList());
         var settled = new Convergence(healed);
         // Spare and removed nodes serve no requests, and each attempt at one would cost the probe a whole deadline.
         var probe = new SimulatedClient(
-                Wishes.CLIENTS_MAX,
+                ClientCommandGenerator.CLIENTS_MAX,
                 world,
-                dice.split(),
+                random.split(),
                 () -> settled.members().isEmpty() ? healed : settled.members());
         probe.probe();
-        while (!(probe.isDone() && settled.holds()) && timeline.nowMicros() < untilMicros && timeline.next()) {}
-        boolean holds = probe.isDone() && settled.holds();
-        watch.holds(CONVERGENCE, holds, () -> settled.standings() + " don't settle, the probe: " + probe.isDone());
+        while (!(probe.isDone() && settled.isReached()) && timeline.nowMicros() < untilMicros && timeline.runNext()) {}
+        boolean holds = probe.isDone() && settled.isReached();
+        checker.check(
+                CONVERGENCE, holds, () -> settled.describeNodes() + " don't settle, the probe: " + probe.isDone());
         if (holds) {
-            settled.members().forEach(node -> world.invariants().history().settled(node.id(), node.state()));
+            settled.members().forEach(node -> world.invariants().history().checkFinalState(node.id(), node.state()));
         }
     }
 
     /** Heals and returns a set of nodes that is a majority of every membership that may be in effect. */
     private List<SimulatedNode> heal() {
         var shuffled = new ArrayList<>(nodes.values());
-        Collections.shuffle(shuffled, new Random(dice.nextLong()));
+        Collections.shuffle(shuffled, new Random(random.nextLong()));
         var living = new TreeSet<NodeId>();
-        int wanted = dice.nextInt(nodes.size() + 1);
+        int wanted = random.nextInt(nodes.size() + 1);
         for (SimulatedNode node : shuffled) {
-            if (living.size() < wanted || !suffice(living)) {
+            if (living.size() < wanted || !isMajority(living)) {
                 living.add(node.id());
             }
         }
         List<SimulatedNode> healed = new ArrayList<>();
         for (SimulatedNode node : shuffled) {
-            node.spare();
+            node.clearFaults();
             if (living.contains(node.id())) {
                 healed.add(node);
-            } else if (scenario.has(Fault.ONE_WAY_CUT) && dice.nextBoolean()) {
-                deafen(node);
+            } else if (scenario.has(Fault.ONE_WAY_CUT) && random.nextBoolean()) {
+                cutInbound(node);
             } else {
                 node.crash();
             }
         }
-        healed.forEach(node -> node.clock().setWall()); // they may be only a bare majority
+        healed.forEach(node -> node.clock().resetWall()); // they may be only a bare majority
         healed.forEach(this::restart);
         return healed;
     }
 
     // Lets the node send but not receive. Its messages must not keep the other nodes from making progress.
-    private void deafen(SimulatedNode node) {
-        log.line(node.id() + " hears nobody any more");
+    private void cutInbound(SimulatedNode node) {
+        log.add(node.id() + " hears nobody any more");
         nodes.keySet().forEach(other -> world.network().cut(new SimulatedNetwork.Link(other, node.id())));
     }
 
-    private boolean suffice(SortedSet<NodeId> living) {
-        return disks.inPlay(world.invariants().committedMembership()).stream()
-                .allMatch(each -> disks.suffice(living, each));
+    private boolean isMajority(SortedSet<NodeId> living) {
+        return disks.possibleMemberships(world.invariants().committedMembership()).stream()
+                .allMatch(each -> disks.isMajority(living, each));
     }
 
     // Restarts a node, replacing its disk first if that is corrupt.

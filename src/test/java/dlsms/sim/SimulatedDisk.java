@@ -1,7 +1,7 @@
 package dlsms.sim;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.StateChange;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
@@ -32,21 +32,21 @@ final class SimulatedDisk {
     /**
      * A snapshot that is being received.
      *
-     * @param taken the number of chunks received
+     * @param chunksReceived the number of chunks received
      */
-    private record Staged(SimulatedSnapshot snapshot, int taken) {}
+    private record Staged(SimulatedSnapshot snapshot, int chunksReceived) {}
 
     private final NodeId node;
     private final long number;
     private Membership founders;
     private HardState hardState = HardState.INITIAL;
-    private LogBase oldest = LogBase.NONE; // the log base that survives a crash
+    private LogBase durableBase = LogBase.NONE; // the log base that survives a crash
     private LogBase base = LogBase.NONE; // the log base that the running process sees
     private final List<LogEntry> entries = new ArrayList<>();
     private final List<MembershipAt> memberships = new ArrayList<>();
     private final List<StateChange> synced = new ArrayList<>();
     private final List<Unsynced> unsynced = new ArrayList<>();
-    private MemorySeatRecords records = new MemorySeatRecords();
+    private MemoryLibraryRecords records = new MemoryLibraryRecords();
     private Optional<Staged> staged = Optional.empty();
     private boolean damaged;
 
@@ -69,7 +69,7 @@ final class SimulatedDisk {
         return founders;
     }
 
-    void found(Membership known) {
+    void setFounders(Membership known) {
         founders = known;
     }
 
@@ -82,45 +82,49 @@ final class SimulatedDisk {
     }
 
     long lastIndex() {
-        return oldest.index() + entries.size();
+        return durableBase.index() + entries.size();
     }
 
     LogPosition last() {
-        return entries.isEmpty() ? oldest.position() : entries.getLast().position();
+        return entries.isEmpty() ? durableBase.position() : entries.getLast().position();
     }
 
     /** Returns the rolling hash at the index, or 0 if it is unknown or the index is 0. */
     long chainAt(long index) {
-        if (index == oldest.index()) {
-            return oldest.chain();
+        if (index == durableBase.index()) {
+            return durableBase.chain();
         }
-        return index > oldest.index() && index <= lastIndex() ? entry(index).chain() : 0;
+        return index > durableBase.index() && index <= lastIndex()
+                ? entry(index).chain()
+                : 0;
     }
 
     /** Returns the position of the entry at {@code index}, or {@link LogPosition#NONE} if it is unknown. */
     LogPosition positionAt(long index) {
-        if (index == oldest.index()) {
-            return oldest.position();
+        if (index == durableBase.index()) {
+            return durableBase.position();
         }
-        return index > oldest.index() && index <= lastIndex() ? entry(index).position() : LogPosition.NONE;
+        return index > durableBase.index() && index <= lastIndex()
+                ? entry(index).position()
+                : LogPosition.NONE;
     }
 
     /**
      * Returns whether the log has the rolling hash {@code chain} at {@code index}. Compacted entries count as matching,
      * because they were checked when they were committed.
      */
-    boolean holds(long index, long chain) {
-        return index < oldest.index() || index <= lastIndex() && chainAt(index) == chain;
+    boolean hasChainAt(long index, long chain) {
+        return index < durableBase.index() || index <= lastIndex() && chainAt(index) == chain;
     }
 
     /** Returns whether this log matches the other log up to {@code index}, ignoring compacted entries. */
-    boolean agrees(SimulatedDisk other, long index) {
-        return index < other.oldest.index() || holds(index, other.chainAt(index));
+    boolean matches(SimulatedDisk other, long index) {
+        return index < other.durableBase.index() || hasChainAt(index, other.chainAt(index));
     }
 
     /** Returns the entry at an index after the log base. */
     LogEntry entry(long index) {
-        return entries.get(Math.toIntExact(index - oldest.index() - 1));
+        return entries.get(Math.toIntExact(index - durableBase.index() - 1));
     }
 
     /** Returns the newest membership in the log. */
@@ -138,7 +142,7 @@ final class SimulatedDisk {
         newHardState.ifPresent(each -> hardState = each);
         if (!newEntries.isEmpty()) {
             long from = newEntries.getFirst().index();
-            entries.subList(Math.toIntExact(from - oldest.index() - 1), entries.size())
+            entries.subList(Math.toIntExact(from - durableBase.index() - 1), entries.size())
                     .clear();
             entries.addAll(newEntries);
             memberships.removeIf(each -> each.index() >= from);
@@ -171,15 +175,15 @@ final class SimulatedDisk {
         for (Unsynced each : unsynced) {
             switch (each) {
                 case Unsynced.State(StateChange change) -> synced.add(change);
-                case Unsynced.Compaction(LogBase newer) -> forget(newer);
+                case Unsynced.Compaction(LogBase newer) -> dropUpTo(newer);
             }
         }
         unsynced.clear();
     }
 
-    private void forget(LogBase newer) {
-        entries.subList(0, Math.toIntExact(newer.index() - oldest.index())).clear();
-        oldest = newer;
+    private void dropUpTo(LogBase newer) {
+        entries.subList(0, Math.toIntExact(newer.index() - durableBase.index())).clear();
+        durableBase = newer;
         while (memberships.size() > 1 && memberships.get(1).index() <= newer.index()) {
             memberships.removeFirst();
         }
@@ -194,18 +198,18 @@ final class SimulatedDisk {
         boolean loses = kept < unsynced.size();
         unsynced.subList(kept, unsynced.size()).clear();
         sync();
-        base = oldest;
+        base = durableBase;
         if (loses) {
             reload();
         }
     }
 
     private void reload() {
-        records = new MemorySeatRecords();
+        records = new MemoryLibraryRecords();
         synced.forEach(records::write);
     }
 
-    MemorySeatRecords records() {
+    MemoryLibraryRecords records() {
         return records;
     }
 
@@ -218,14 +222,14 @@ final class SimulatedDisk {
         return damaged;
     }
 
-    private void check() {
+    private void checkIntact() {
         if (damaged) {
             throw new CorruptDataException("a checksum of disk " + number + " is wrong");
         }
     }
 
     RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax) {
-        check();
+        checkIntact();
         long applied = Math.min(appliedIndex, lastIndex());
         long from = applied;
         long bytes = 0;
@@ -234,13 +238,14 @@ final class SimulatedDisk {
             bytes += entry(from).size();
             from -= 1;
         }
-        List<LogEntry> suffix = List.copyOf(entries.subList(Math.toIntExact(from - oldest.index()), entries.size()));
+        List<LogEntry> suffix =
+                List.copyOf(entries.subList(Math.toIntExact(from - durableBase.index()), entries.size()));
         return new RecoveredState(hardState, base, terms(), List.copyOf(memberships), suffix, appliedIndex);
     }
 
     private List<LogPosition> terms() {
         var terms = new ArrayList<LogPosition>();
-        for (LogEntry entry : entries.subList(Math.toIntExact(base.index() - oldest.index()), entries.size())) {
+        for (LogEntry entry : entries.subList(Math.toIntExact(base.index() - durableBase.index()), entries.size())) {
             if (terms.isEmpty() || terms.getLast().term() != entry.term()) {
                 terms.add(entry.position());
             }
@@ -249,7 +254,7 @@ final class SimulatedDisk {
     }
 
     List<LogEntry> read(LogReadRequest wanted) {
-        check();
+        checkIntact();
         var found = new ArrayList<LogEntry>();
         long bytes = 0;
         for (long index = wanted.fromIndex(); index > base.index() && index <= lastIndex(); index++) {
@@ -268,7 +273,7 @@ final class SimulatedDisk {
 
     /** Returns a snapshot of the current state. */
     SimulatedSnapshot snapshot(long id) {
-        check();
+        checkIntact();
         LogPosition applied = records.applied();
         var all = new ArrayList<>(synced);
         unsynced.forEach(each -> {
@@ -292,7 +297,7 @@ final class SimulatedDisk {
         if (!isStaged(snapshot.meta())) {
             staged = Optional.of(new Staged(snapshot, 0));
         }
-        return staged.orElseThrow().taken();
+        return staged.orElseThrow().chunksReceived();
     }
 
     private boolean isStaged(SnapshotMeta meta) {
@@ -300,23 +305,25 @@ final class SimulatedDisk {
     }
 
     /** Returns the number of the next expected chunk, or empty if another snapshot has been staged since. */
-    Optional<Integer> wanted(SimulatedSnapshot snapshot) {
+    Optional<Integer> nextExpectedChunk(SimulatedSnapshot snapshot) {
         return staged.filter(each -> each.snapshot().meta().equals(snapshot.meta()))
-                .map(Staged::taken);
+                .map(Staged::chunksReceived);
     }
 
     /** Accepts the chunk if it is the next expected one, and returns whether the snapshot is complete. */
-    boolean take(SimulatedSnapshot snapshot, int chunk) {
-        if (wanted(snapshot).filter(next -> next == chunk).isPresent()) {
+    boolean acceptChunk(SimulatedSnapshot snapshot, int chunk) {
+        if (nextExpectedChunk(snapshot).filter(next -> next == chunk).isPresent()) {
             staged = Optional.of(new Staged(snapshot, chunk + 1));
         }
-        return wanted(snapshot).filter(next -> next == snapshot.chunks()).isPresent();
+        return nextExpectedChunk(snapshot)
+                .filter(next -> next == snapshot.chunks())
+                .isPresent();
     }
 
     /** Returns whether this snapshot has been received completely. */
     boolean hasStaged(SnapshotMeta meta) {
         return isStaged(meta)
-                && staged.orElseThrow().taken()
+                && staged.orElseThrow().chunksReceived()
                         == staged.orElseThrow().snapshot().chunks();
     }
 
@@ -328,8 +335,8 @@ final class SimulatedDisk {
         }
         unsynced.clear();
         entries.clear();
-        oldest = meta.base();
-        base = oldest;
+        durableBase = meta.base();
+        base = durableBase;
         memberships.clear();
         memberships.add(meta.membership());
         synced.clear();

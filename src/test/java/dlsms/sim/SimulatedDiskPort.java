@@ -5,42 +5,42 @@ import dlsms.engine.raft.SnapshotMeta;
 
 /** The simulated {@link Disk}. Its operations take time, may fail and may crash the node. */
 final class SimulatedDiskPort implements Disk {
-    private final SimulatedLogStore.Parts parts;
-    private final Runnable reopened;
+    private final SimulatedLogStore.Dependencies dependencies;
+    private final Runnable onReopen;
 
     /** @param reopened called when the node restarts from the contents of its disk */
-    SimulatedDiskPort(SimulatedLogStore.Parts parts, Runnable reopened) {
-        this.parts = parts;
-        this.reopened = reopened;
+    SimulatedDiskPort(SimulatedLogStore.Dependencies parts, Runnable reopened) {
+        this.dependencies = parts;
+        this.onReopen = reopened;
     }
 
     @Override
     public void probe() {
-        parts.trouble().check("a probe");
-        parts.clock().spend(parts.writing().nextMicros());
-        parts.disk().sync();
+        dependencies.diskFaults().check("a probe");
+        dependencies.clock().spend(dependencies.writeLatency().nextMicros());
+        dependencies.disk().sync();
     }
 
     @Override
     public void reopen() {
-        parts.trouble().check("opening");
-        SimulatedDisk disk = parts.disk();
-        disk.crash(parts.trouble().kept(disk.unsyncedWrites()));
-        parts.trouble().opened();
-        reopened.run();
+        dependencies.diskFaults().check("opening");
+        SimulatedDisk disk = dependencies.disk();
+        disk.crash(dependencies.diskFaults().survivingWrites(disk.unsyncedWrites()));
+        dependencies.diskFaults().onOpen();
+        onReopen.run();
     }
 
     @Override
     public void install(SnapshotMeta meta) {
-        parts.trouble().check("an install");
-        if (!parts.disk().hasStaged(meta)) {
-            throw parts.trouble().failure("the install of a snapshot that another one has driven out");
+        dependencies.diskFaults().check("an install");
+        if (!dependencies.disk().hasStaged(meta)) {
+            throw dependencies.diskFaults().failure("the install of a snapshot that another one has driven out");
         }
-        parts.plan().pass(CrashPoint.INSTALL_LOST);
-        parts.clock().spend(parts.writing().nextMicros());
-        parts.invariants().installing(parts.node(), meta);
-        parts.disk().install(meta);
-        parts.invariants().installed(parts.node());
-        parts.plan().pass(CrashPoint.INSTALL_KEPT);
+        dependencies.crashPlan().crashIfPlanned(CrashPoint.INSTALL_LOST);
+        dependencies.clock().spend(dependencies.writeLatency().nextMicros());
+        dependencies.invariants().beforeInstall(dependencies.node(), meta);
+        dependencies.disk().install(meta);
+        dependencies.invariants().afterInstall(dependencies.node());
+        dependencies.crashPlan().crashIfPlanned(CrashPoint.INSTALL_KEPT);
     }
 }

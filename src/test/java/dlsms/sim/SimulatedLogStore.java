@@ -13,22 +13,22 @@ import java.util.Optional;
 /** The simulated {@link LogStore}. Its writes take time, may fail and may crash the node. */
 final class SimulatedLogStore implements LogStore {
     /** The dependencies of the log store. */
-    record Parts(
+    record Dependencies(
             NodeId node,
             SimulatedDisk disk,
-            DiskTrouble trouble,
+            DiskFaultState diskFaults,
             SimulatedClock clock,
-            CrashPlan plan,
+            CrashPlan crashPlan,
             Invariants invariants,
             Defect defect,
-            Latency writing) {}
+            Latency writeLatency) {}
 
-    private final Parts parts;
-    private LogWrite late = new LogWrite(Optional.empty(), List.of());
+    private final Dependencies dependencies;
+    private LogWrite delayedWrite = new LogWrite(Optional.empty(), List.of());
     private boolean written;
 
-    SimulatedLogStore(Parts parts) {
-        this.parts = parts;
+    SimulatedLogStore(Dependencies parts) {
+        this.dependencies = parts;
     }
 
     /** Returns whether the current turn has completed its log write. */
@@ -36,64 +36,70 @@ final class SimulatedLogStore implements LogStore {
         return written;
     }
 
-    void turnBegins() {
+    void beginTurn() {
         written = false;
     }
 
     @Override
     public RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax) {
-        return parts.defect()
-                .restored(parts.node(), parts.disk().restore(appliedIndex, suffixBytesMax, suffixEntriesMax));
+        return dependencies
+                .defect()
+                .onRestore(
+                        dependencies.node(),
+                        dependencies.disk().restore(appliedIndex, suffixBytesMax, suffixEntriesMax));
     }
 
     @Override
     public void append(Optional<HardState> hardState, List<LogEntry> entries) {
-        LogWrite write = parts.defect().writing(parts.node(), new LogWrite(hardState, entries));
+        LogWrite write = dependencies.defect().onWrite(dependencies.node(), new LogWrite(hardState, entries));
         if (!write.isEmpty()) {
-            parts.plan().pass(CrashPoint.LOG_WRITE_LOST);
-            parts.clock().spend(parts.writing().nextMicros() + parts.trouble().nextHangMicros());
-            if (parts.trouble().isFailing()) {
-                leave(write);
-                parts.trouble().check("syncing the log");
+            dependencies.crashPlan().crashIfPlanned(CrashPoint.LOG_WRITE_LOST);
+            dependencies
+                    .clock()
+                    .spend(dependencies.writeLatency().nextMicros()
+                            + dependencies.diskFaults().nextHangMicros());
+            if (dependencies.diskFaults().isFailing()) {
+                maybePersist(write);
+                dependencies.diskFaults().check("syncing the log");
             }
-            if (parts.defect().writesLate()) {
-                put(late);
-                late = write;
+            if (dependencies.defect().writesLate()) {
+                persist(delayedWrite);
+                delayedWrite = write;
             } else {
-                put(write);
+                persist(write);
             }
-            parts.plan().pass(CrashPoint.LOG_WRITE_KEPT);
+            dependencies.crashPlan().crashIfPlanned(CrashPoint.LOG_WRITE_KEPT);
         }
         written = true;
     }
 
     // Decides at random whether a write whose sync failed still reaches the disk.
-    private void leave(LogWrite write) {
-        if (parts.trouble().keepsWhatFailed()) {
-            put(write);
+    private void maybePersist(LogWrite write) {
+        if (dependencies.diskFaults().persistsFailedWrite()) {
+            persist(write);
         }
     }
 
-    private void put(LogWrite write) {
-        parts.invariants().writing(parts.node(), write);
-        parts.disk().write(write.hardState(), write.entries());
-        parts.invariants().written(parts.node());
+    private void persist(LogWrite write) {
+        dependencies.invariants().beforeWrite(dependencies.node(), write);
+        dependencies.disk().write(write.hardState(), write.entries());
+        dependencies.invariants().afterWrite(dependencies.node());
     }
 
     @Override
     public List<LogEntry> read(LogReadRequest wanted) {
-        return parts.disk().read(wanted);
+        return dependencies.disk().read(wanted);
     }
 
     @Override
     public LogBase compact(long throughIndex) {
-        LogBase base = parts.disk().compact(throughIndex);
-        parts.invariants().compacted(parts.node(), base);
+        LogBase base = dependencies.disk().compact(throughIndex);
+        dependencies.invariants().afterCompaction(dependencies.node(), base);
         return base;
     }
 
     @Override
     public long bytes() {
-        return parts.disk().bytes();
+        return dependencies.disk().bytes();
     }
 }

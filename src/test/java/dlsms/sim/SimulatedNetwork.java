@@ -13,10 +13,10 @@ import java.util.random.RandomGenerator;
 
 /** One-way links between nodes that lose, delay, duplicate and reorder messages. */
 final class SimulatedNetwork {
-    private static final long TRAVEL_MICROS_MIN = 200;
-    private static final long TRAVEL_MICROS_MAX = 1_500;
-    private static final int PAST_MAX = 300;
-    private static final long ECHO_MICROS_MAX = 3_000_000;
+    private static final long LATENCY_MICROS_MIN = 200;
+    private static final long LATENCY_MICROS_MAX = 1_500;
+    private static final int PAST_MESSAGES_MAX = 300;
+    private static final long DUPLICATE_DELAY_MICROS_MAX = 3_000_000;
 
     /**
      * The fault rates of the network.
@@ -42,72 +42,72 @@ final class SimulatedNetwork {
     }
 
     private final Timeline timeline;
-    private final RandomGenerator dice;
+    private final RandomGenerator random;
     private final SortedSet<Link> cut = new TreeSet<>();
-    private final SortedMap<Link, Long> brokenMicros = new TreeMap<>();
+    private final SortedMap<Link, Long> brokenAtMicros = new TreeMap<>();
     private final SortedMap<Link, Long> newestArrivals = new TreeMap<>();
-    private final Luck luck;
-    private final List<Past> past = new ArrayList<>();
+    private final FaultSampler faultSampler;
+    private final List<PastMessage> pastMessages = new ArrayList<>();
     private Quality quality;
 
-    SimulatedNetwork(Timeline timeline, RandomGenerator dice, Quality quality, Luck luck) {
+    SimulatedNetwork(Timeline timeline, RandomGenerator dice, Quality quality, FaultSampler luck) {
         this.timeline = timeline;
-        this.dice = dice;
+        this.random = dice;
         this.quality = quality;
-        this.luck = luck;
+        this.faultSampler = luck;
     }
 
     /** An earlier message that can be delivered again. */
-    private record Past(NodeId to, Runnable arrive) {}
+    private record PastMessage(NodeId to, Runnable arrive) {}
 
     /** Sends a message at {@code departsMicros}. It arrives once, twice or never. */
-    void carry(Link link, long departsMicros, Runnable arrive) {
+    void send(Link link, long departsMicros, Runnable arrive) {
         remember(link, arrive);
-        carryOnce(link, departsMicros, arrive);
-        if (dice.nextDouble() < quality.duplication() && !cut.contains(link)) {
-            luck.struck(Fault.DUPLICATION);
-            repeat(link, departsMicros, arrive);
+        sendOnce(link, departsMicros, arrive);
+        if (random.nextDouble() < quality.duplication() && !cut.contains(link)) {
+            faultSampler.count(Fault.DUPLICATION);
+            duplicate(link, departsMicros, arrive);
         }
     }
 
     // Keeps a bounded sample of past messages. A new message evicts a random old one.
     private void remember(Link link, Runnable arrive) {
-        var one = new Past(link.to(), arrive);
-        if (past.size() < PAST_MAX) {
-            past.add(one);
-        } else if (dice.nextInt(8) == 0) {
-            past.set(dice.nextInt(PAST_MAX), one);
+        var one = new PastMessage(link.to(), arrive);
+        if (pastMessages.size() < PAST_MESSAGES_MAX) {
+            pastMessages.add(one);
+        } else if (random.nextInt(8) == 0) {
+            pastMessages.set(random.nextInt(PAST_MESSAGES_MAX), one);
         }
     }
 
     /** Delivers some earlier messages to {@code to} again. */
-    void echo(NodeId to) {
-        past.stream().filter(each -> each.to().equals(to)).forEach(each -> {
-            if (dice.nextBoolean()) {
-                timeline.in(dice.nextLong(TRAVEL_MICROS_MAX), each.arrive());
+    void replayOldMessages(NodeId to) {
+        pastMessages.stream().filter(each -> each.to().equals(to)).forEach(each -> {
+            if (random.nextBoolean()) {
+                timeline.scheduleIn(random.nextLong(LATENCY_MICROS_MAX), each.arrive());
             }
         });
     }
 
     // Delivers a duplicate, sometimes so late that elections, restarts and log changes have happened since.
-    private void repeat(Link link, long departsMicros, Runnable arrive) {
-        if (dice.nextBoolean()) {
-            timeline.at(departsMicros + dice.nextLong(ECHO_MICROS_MAX), arrive);
+    private void duplicate(Link link, long departsMicros, Runnable arrive) {
+        if (random.nextBoolean()) {
+            timeline.scheduleAt(departsMicros + random.nextLong(DUPLICATE_DELAY_MICROS_MAX), arrive);
         } else {
-            carryOnce(link, departsMicros, arrive);
+            sendOnce(link, departsMicros, arrive);
         }
     }
 
-    /** Like {@link #carry}, but never duplicates the message. */
-    void carryOnce(Link link, long departsMicros, Runnable arrive) {
+    /** Like {@link #send}, but never duplicates the message. */
+    void sendOnce(Link link, long departsMicros, Runnable arrive) {
         if (cut.contains(link)) {
             return;
         }
-        if (dice.nextDouble() < quality.loss()) {
-            luck.struck(Fault.LOSS);
+        if (random.nextDouble() < quality.loss()) {
+            faultSampler.count(Fault.LOSS);
         } else {
-            timeline.at(arrivalMicros(link, departsMicros), () -> {
-                if (brokenMicros.getOrDefault(link, -1L) < departsMicros) {
+            timeline.scheduleAt(arrivalMicros(link, departsMicros), () -> {
+                if (brokenAtMicros.getOrDefault(link, -1L) < departsMicros) {
                     arrive.run();
                 }
             });
@@ -115,14 +115,14 @@ final class SimulatedNetwork {
     }
 
     private long arrivalMicros(Link link, long departsMicros) {
-        long arrival = departsMicros + dice.nextLong(TRAVEL_MICROS_MIN, TRAVEL_MICROS_MAX);
-        if (dice.nextDouble() < quality.late()) {
-            luck.struck(Fault.DELAY);
-            arrival += dice.nextLong(quality.lateMicrosMax());
+        long arrival = departsMicros + random.nextLong(LATENCY_MICROS_MIN, LATENCY_MICROS_MAX);
+        if (random.nextDouble() < quality.late()) {
+            faultSampler.count(Fault.DELAY);
+            arrival += random.nextLong(quality.lateMicrosMax());
         }
         long newest = newestArrivals.getOrDefault(link, 0L);
         if (arrival <= newest && quality.reorders()) {
-            luck.struck(Fault.REORDERING);
+            faultSampler.count(Fault.REORDERING);
         } else if (arrival <= newest) {
             arrival = newest + 1;
         }
@@ -135,13 +135,13 @@ final class SimulatedNetwork {
     }
 
     /** Returns whether the two nodes can reach each other in both directions. */
-    boolean connects(NodeId one, NodeId other) {
+    boolean areConnected(NodeId one, NodeId other) {
         return !cut.contains(new Link(one, other)) && !cut.contains(new Link(other, one));
     }
 
     /** Drops the messages in flight on the link. Later messages are not affected. */
     void breakConnection(Link link) {
-        brokenMicros.put(link, timeline.nowMicros());
+        brokenAtMicros.put(link, timeline.nowMicros());
     }
 
     /** Cuts all links between {@code group} and the other nodes, in both directions. */
@@ -157,10 +157,10 @@ final class SimulatedNetwork {
     }
 
     /** Disconnects random pairs of nodes, which may both still reach a third node. */
-    void partitionInPart(Set<NodeId> all) {
+    void partitionPartially(Set<NodeId> all) {
         for (NodeId one : all) {
             for (NodeId other : all) {
-                if (one.compareTo(other) < 0 && dice.nextInt(3) == 0) {
+                if (one.compareTo(other) < 0 && random.nextInt(3) == 0) {
                     cut.add(new Link(one, other));
                     cut.add(new Link(other, one));
                 }
@@ -169,16 +169,16 @@ final class SimulatedNetwork {
     }
 
     /** Restores all links. The network's fault rates still apply. */
-    void mend() {
+    void heal() {
         cut.clear();
     }
 
-    void mend(Link link) {
+    void heal(Link link) {
         cut.remove(link);
     }
 
     /** Restores all links and turns off all network faults. */
-    void perfect() {
+    void disableFaults() {
         cut.clear();
         quality = Quality.PERFECT;
     }

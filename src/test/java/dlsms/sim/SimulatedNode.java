@@ -1,9 +1,9 @@
 package dlsms.sim;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.Node;
 import dlsms.engine.node.NodePorts;
@@ -27,10 +27,15 @@ import java.util.function.Consumer;
 /** A production node with simulated ports, and the state that survives its crashes. Query it only while it is up. */
 final class SimulatedNode {
     /** The parts of a node that exist before its first start. */
-    record Make(
-            NodeId id, Tuning tuning, SimulatedClock clock, DiskTrouble trouble, Latency writing, Latency resting) {}
+    record NodeSpec(
+            NodeId id,
+            SimulationSettings settings,
+            SimulatedClock clock,
+            DiskFaultState diskFaults,
+            Latency writeLatency,
+            Latency turnDelay) {}
 
-    private static final long ASKS_AGAIN_MICROS = 200_000;
+    private static final long RETRY_MICROS = 200_000;
 
     /** The allowed delay after a deadline: a tick, plus the longest write, turn and queueing time. */
     private static final long ANSWER_LATE_MICROS_MAX = 1_500_000;
@@ -38,55 +43,56 @@ final class SimulatedNode {
     /** A turn that takes longer than this counts as a pause of the node. */
     private static final long TURN_MICROS_MAX = 500_000;
 
-    private final Make make;
+    private final NodeSpec spec;
     private final World world;
-    private final SplittableRandom dice;
-    private final CrashPlan plan = new CrashPlan();
-    private Optional<Life> life = Optional.empty();
+    private final SplittableRandom random;
+    private final CrashPlan crashPlan = new CrashPlan();
+    private Optional<Incarnation> incarnation = Optional.empty();
     private Runnable afterCrash = () -> {};
-    private int lives;
+    private int startCount;
     private long pausedUntilMicros;
 
     /** The state of one run of the node, from a start to the next crash. */
-    private record Life(int number, Node node, SimulatedLogStore log, SeatMachine machine, SimulatedDisk disk) {}
+    private record Incarnation(
+            int number, Node node, SimulatedLogStore log, LibraryMachine machine, SimulatedDisk disk) {}
 
     private int reopenings;
     private Runnable afterDamage = () -> {};
 
     private boolean turnIsDue;
     private long busyUntilMicros;
-    private long stoodStillUntilMicros;
+    private long stalledUntilMicros;
 
-    SimulatedNode(Make make, World world, SplittableRandom dice) {
-        this.make = make;
+    SimulatedNode(NodeSpec make, World world, SplittableRandom dice) {
+        this.spec = make;
         this.world = world;
-        this.dice = dice;
+        this.random = dice;
     }
 
     NodeId id() {
-        return make.id();
+        return spec.id();
     }
 
     SimulatedClock clock() {
-        return make.clock();
+        return spec.clock();
     }
 
-    SeatState state() {
-        return life.orElseThrow().machine().state();
+    LibraryState state() {
+        return incarnation.orElseThrow().machine().state();
     }
 
     boolean isUp() {
-        return life.isPresent();
+        return incarnation.isPresent();
     }
 
-    NodeObservation standing() {
-        Life now = life.orElseThrow();
+    NodeObservation observe() {
+        Incarnation now = incarnation.orElseThrow();
         var standing = new NodeObservation(
                 id(),
                 now.number() + reopenings,
                 now.node().status(),
                 now.machine().appliedIndex());
-        return world.defect().standing(standing);
+        return world.defect().onObservation(standing);
     }
 
     /** Starts the node unless it is up. A node with an empty disk first asks the other nodes for the membership. */
@@ -98,73 +104,80 @@ final class SimulatedNode {
         if (disk.founders().equals(Membership.NONE)) {
             askForMembers(disk);
         } else {
-            begin(disk);
+            startOn(disk);
         }
     }
 
     private void askForMembers(SimulatedDisk disk) {
         List<SimulatedNode> knowing = world.nodes().values().stream()
                 .filter(node -> node.isUp() && !node.membership().equals(Membership.NONE))
-                .filter(node -> world.network().connects(id(), node.id()))
+                .filter(node -> world.network().areConnected(id(), node.id()))
                 .toList();
         if (knowing.isEmpty()) {
-            int before = lives;
-            world.timeline().in(ASKS_AGAIN_MICROS, () -> {
-                if (lives == before) {
+            int before = startCount;
+            world.timeline().scheduleIn(RETRY_MICROS, () -> {
+                if (startCount == before) {
                     start();
                 }
             });
         } else {
-            SimulatedNode asked = knowing.get(dice.nextInt(knowing.size()));
-            world.log().line(id() + " learns from " + asked.id() + " who takes part");
-            disk.found(asked.membership());
-            begin(disk);
+            SimulatedNode asked = knowing.get(random.nextInt(knowing.size()));
+            world.log().add(id() + " learns from " + asked.id() + " who takes part");
+            disk.setFounders(asked.membership());
+            startOn(disk);
         }
     }
 
     private Membership membership() {
-        return life.orElseThrow().node().status().membership().membership();
+        return incarnation.orElseThrow().node().status().membership().membership();
     }
 
-    private void begin(SimulatedDisk disk) {
-        lives += 1;
-        int number = lives;
-        make.trouble().opened();
-        var parts = new SimulatedLogStore.Parts(
-                id(), disk, make.trouble(), make.clock(), plan, world.invariants(), world.defect(), make.writing());
+    private void startOn(SimulatedDisk disk) {
+        startCount += 1;
+        int number = startCount;
+        spec.diskFaults().onOpen();
+        var parts = new SimulatedLogStore.Dependencies(
+                id(),
+                disk,
+                spec.diskFaults(),
+                spec.clock(),
+                crashPlan,
+                world.invariants(),
+                world.defect(),
+                spec.writeLatency());
         var log = new SimulatedLogStore(parts);
-        var peers = new SimulatedPeers(
-                new SimulatedPeers.Parts(id(), make.clock(), plan, world, log, disk, () -> isAlive(number)));
+        var peers = new SimulatedPeers(new SimulatedPeers.Dependencies(
+                id(), spec.clock(), crashPlan, world, log, disk, () -> isAlive(number)));
         try {
-            var records = new SimulatedRecords(disk, make.trouble());
-            var machine = new SeatMachine(records, make.tuning().policy());
-            var state = new SimulatedStateMachine(id(), machine, plan, world);
-            var port = new SimulatedDiskPort(parts, this::reopened);
-            var ports = new NodePorts(log, port, state, peers, make.clock());
-            Node node = Node.simulated(make.tuning().of(id(), disk), ports, dice.split());
-            life = Optional.of(new Life(number, node, log, machine, disk));
+            var records = new SimulatedRecords(disk, spec.diskFaults());
+            var machine = new LibraryMachine(records, spec.settings().policy());
+            var state = new SimulatedStateMachine(id(), machine, crashPlan, world);
+            var port = new SimulatedDiskPort(parts, this::onReopen);
+            var ports = new NodePorts(log, port, state, peers, spec.clock());
+            Node node = Node.simulated(spec.settings().forNode(id(), disk), ports, random.split());
+            incarnation = Optional.of(new Incarnation(number, node, log, machine, disk));
         } catch (CorruptDataException found) {
-            world.log().line(id() + " does not start: " + found.getMessage());
-            damageFound();
+            world.log().add(id() + " does not start: " + found.getMessage());
+            onDamageFound();
             return;
         }
         turnIsDue = false;
         busyUntilMicros = 0;
         pausedUntilMicros = 0;
-        world.invariants().started(standing());
-        world.log().line("start " + standing());
+        world.invariants().onStart(observe());
+        world.log().add("start " + observe());
         tick(number);
     }
 
-    private void reopened() {
+    private void onReopen() {
         reopenings += 1;
         world.log()
-                .line(id() + " opens its disk anew, the log ends at "
+                .add(id() + " opens its disk anew, the log ends at "
                         + world.disks().of(id()).last());
-        world.invariants().reopened(id());
+        world.invariants().afterReopen(id());
     }
 
-    private void damageFound() {
+    private void onDamageFound() {
         Runnable after = afterDamage;
         afterDamage = () -> {};
         after.run();
@@ -176,13 +189,14 @@ final class SimulatedNode {
     }
 
     private boolean isAlive(int number) {
-        return life.filter(each -> each.number() == number).isPresent();
+        return incarnation.filter(each -> each.number() == number).isPresent();
     }
 
     private void tick(int number) {
         if (isAlive(number)) {
             wake();
-            world.timeline().in(make.clock().lasting(make.tuning().tickMicros()), () -> tick(number));
+            world.timeline()
+                    .scheduleIn(spec.clock().toSimulatedMicros(spec.settings().tickMicros()), () -> tick(number));
         }
     }
 
@@ -190,43 +204,43 @@ final class SimulatedNode {
     private void wake() {
         if (!turnIsDue) {
             turnIsDue = true;
-            int number = lives;
-            world.timeline().at(Math.max(busyUntilMicros, pausedUntilMicros), () -> {
+            int number = startCount;
+            world.timeline().scheduleAt(Math.max(busyUntilMicros, pausedUntilMicros), () -> {
                 if (isAlive(number)) {
-                    turn(life.orElseThrow());
+                    turn(incarnation.orElseThrow());
                 }
             });
         }
     }
 
-    private void turn(Life now) {
+    private void turn(Incarnation now) {
         turnIsDue = false;
         if (world.timeline().nowMicros() < pausedUntilMicros) {
             wake();
             return;
         }
-        now.log().turnBegins();
+        now.log().beginTurn();
         boolean more;
         try {
             more = now.node().advance();
         } catch (SimulatedCrash crash) {
-            world.luck().struck(crash.point().fault());
+            world.faultSampler().count(crash.point().fault());
             die(crash.getMessage());
             return;
         } catch (CorruptDataException found) {
             die(found.getMessage());
-            damageFound();
+            onDamageFound();
             return;
         }
-        busyUntilMicros = make.clock().micros() + make.resting().nextMicros();
+        busyUntilMicros = spec.clock().micros() + spec.turnDelay().nextMicros();
         if (busyUntilMicros - world.timeline().nowMicros() > TURN_MICROS_MAX) {
-            stoodStillUntilMicros = busyUntilMicros;
+            stalledUntilMicros = busyUntilMicros;
         }
-        make.clock().catchUp();
-        if (make.trouble().hasFailed()) {
-            world.invariants().turnedWithoutDisk(standing());
+        spec.clock().catchUp();
+        if (spec.diskFaults().hasFailed()) {
+            world.invariants().afterTurnWithFailedDisk(observe());
         } else {
-            world.invariants().turned(standing());
+            world.invariants().afterTurn(observe());
         }
         if (more) {
             wake();
@@ -235,7 +249,7 @@ final class SimulatedNode {
 
     /** Shuts the node down gracefully. */
     void stop() {
-        life.ifPresent(now -> {
+        incarnation.ifPresent(now -> {
             now.node().close();
             die("stopped");
         });
@@ -250,69 +264,68 @@ final class SimulatedNode {
 
     /** Crashes the node when it reaches the given point, and then runs {@code after}. */
     void crashAt(CrashPoint point, Runnable after) {
-        plan.at(point);
+        crashPlan.add(point);
         afterCrash = after;
     }
 
     private void die(String where) {
-        make.clock().catchUp();
-        SimulatedDisk disk = life.orElseThrow().disk();
-        boolean powerCut = world.luck().strikes(Fault.POWER_CUT, 0.5);
-        disk.crash(powerCut ? make.trouble().kept(disk.unsyncedWrites()) : disk.unsyncedWrites());
-        life = Optional.empty();
-        world.log().line("crash " + id() + ": " + where + ", the log ends at " + disk.last());
-        world.invariants().crashed(id());
+        spec.clock().catchUp();
+        SimulatedDisk disk = incarnation.orElseThrow().disk();
+        boolean powerCut = world.faultSampler().occurs(Fault.POWER_CUT, 0.5);
+        disk.crash(powerCut ? spec.diskFaults().survivingWrites(disk.unsyncedWrites()) : disk.unsyncedWrites());
+        incarnation = Optional.empty();
+        world.log().add("crash " + id() + ": " + where + ", the log ends at " + disk.last());
+        world.invariants().onCrash(id());
         if (!powerCut) {
-            connectionsBreak();
+            breakConnections();
         }
-        plan.forget();
+        crashPlan.clear();
         Runnable after = afterCrash;
         afterCrash = () -> {};
         after.run();
     }
 
     // Notifies peers of broken connections, as the operating system does after a process crash but not a power cut.
-    private void connectionsBreak() {
+    private void breakConnections() {
         for (SimulatedNode other : world.nodes().values()) {
             if (other != this) {
                 world.network()
-                        .carryOnce(
-                                new Link(id(), other.id()), world.timeline().nowMicros(), () -> other.peerLost(id()));
+                        .sendOnce(new Link(id(), other.id()), world.timeline().nowMicros(), () -> other.peerLost(id()));
             }
         }
     }
 
     void peerLost(NodeId peer) {
-        tell(node -> node.peerLost(peer));
+        ifUp(node -> node.onPeerLost(peer));
     }
 
     void snapshotSent(NodeId to, boolean arrived) {
-        tell(node -> node.snapshotSent(to, arrived));
+        ifUp(node -> node.onSnapshotSent(to, arrived));
     }
 
-    DiskTrouble trouble() {
-        return make.trouble();
+    DiskFaultState diskFaults() {
+        return spec.diskFaults();
     }
 
-    void diskHealth(DiskHealth health) {
-        tell(node -> node.diskHealth(health));
+    void setDiskHealth(DiskHealth health) {
+        ifUp(node -> node.reportDiskHealth(health));
     }
 
-    private void tell(Consumer<Node> news) {
-        life.ifPresent(now -> {
+    private void ifUp(Consumer<Node> news) {
+        incarnation.ifPresent(now -> {
             news.accept(now.node());
             wake();
         });
     }
 
     SimulatedDisk disk() {
-        return life.orElseThrow().disk();
+        return incarnation.orElseThrow().disk();
     }
 
     /** Receives a snapshot chunk, and ignores it unless it is the next expected one. */
-    void takeChunk(SimulatedSnapshot snapshot, int chunk) {
-        life.filter(now -> now.disk().take(snapshot, chunk)).ifPresent(now -> {
-            now.node().snapshotReceived(snapshot.meta());
+    void receiveChunk(SimulatedSnapshot snapshot, int chunk) {
+        incarnation.filter(now -> now.disk().acceptChunk(snapshot, chunk)).ifPresent(now -> {
+            now.node().onSnapshotReceived(snapshot.meta());
             wake();
         });
     }
@@ -322,12 +335,12 @@ final class SimulatedNode {
     }
 
     /** Cancels all planned faults and ends a pause. */
-    void spare() {
-        plan.forget();
+    void clearFaults() {
+        crashPlan.clear();
         afterCrash = () -> {};
         afterDamage = () -> {};
-        make.trouble().failUntil(0);
-        diskHealth(DiskHealth.GOOD);
+        spec.diskFaults().failUntil(0);
+        setDiskHealth(DiskHealth.GOOD);
         pausedUntilMicros = Math.min(pausedUntilMicros, world.timeline().nowMicros());
         if (isUp()) {
             turnIsDue = false;
@@ -336,64 +349,66 @@ final class SimulatedNode {
     }
 
     void receive(NodeId from, Message message) {
-        tell(node -> node.received(from, message));
+        ifUp(node -> node.receive(from, message));
     }
 
     /** Returns the node's clock report, or empty if the node is down. */
     Optional<Peers.ClockReport> clockReport() {
-        return life.map(now -> now.node().clockReport());
+        return incarnation.map(now -> now.node().clockReport());
     }
 
     void transfer(NodeId to) {
-        tell(node -> node.transfer(to));
+        ifUp(node -> node.transfer(to));
     }
 
     CompletableFuture<ProposalOutcome> changeMembers(MemberChange change, long micros) {
         wake();
-        return life.orElseThrow().node().changeMembers(change, deadline(micros));
+        return incarnation.orElseThrow().node().changeMembers(change, deadline(micros));
     }
 
     CompletableFuture<ProposalOutcome> propose(byte[] command, long micros) {
         wake();
-        CompletableFuture<ProposalOutcome> answer = life.orElseThrow().node().propose(command, deadline(micros));
-        return answeredInTime(answer.thenApply(world.defect()::answering), micros);
+        CompletableFuture<ProposalOutcome> answer =
+                incarnation.orElseThrow().node().propose(command, deadline(micros));
+        return expectAnswerInTime(answer.thenApply(world.defect()::onAnswer), micros);
     }
 
     /** Proposes a command as if another node had forwarded it. The node must be up. */
     CompletableFuture<ProposalOutcome> proposeHere(byte[] command, long micros) {
         wake();
-        return life.orElseThrow().node().proposeHere(command, deadline(micros));
+        return incarnation.orElseThrow().node().proposeLocally(command, deadline(micros));
     }
 
-    /** Reads a {@link History.Seen} from the node, which must be up. */
-    CompletableFuture<ReadResult<History.Seen>> read(ReadLevel level, Optional<Reservation> sought, long micros) {
+    /** Reads a {@link History.ReadObservation} from the node, which must be up. */
+    CompletableFuture<ReadResult<History.ReadObservation>> read(
+            ReadLevel level, Optional<Reservation> sought, long micros) {
         wake();
-        Life now = life.orElseThrow();
-        CompletableFuture<ReadResult<History.Seen>> answer =
-                now.node().read(world.defect().level(level), () -> see(now.machine(), sought), deadline(micros));
-        return answeredInTime(answer, micros);
+        Incarnation now = incarnation.orElseThrow();
+        CompletableFuture<ReadResult<History.ReadObservation>> answer = now.node()
+                .read(world.defect().onRead(level), () -> observeRead(now.machine(), sought), deadline(micros));
+        return expectAnswerInTime(answer, micros);
     }
 
     /** Checks that the answer arrives shortly after the deadline, unless the node crashes or is paused. */
-    private <R> CompletableFuture<R> answeredInTime(CompletableFuture<R> found, long micros) {
-        CompletableFuture<R> answer = world.defect().answersNobody() ? new CompletableFuture<>() : found;
-        int number = lives;
+    private <R> CompletableFuture<R> expectAnswerInTime(CompletableFuture<R> found, long micros) {
+        CompletableFuture<R> answer = world.defect().dropsAnswers() ? new CompletableFuture<>() : found;
+        int number = startCount;
         long askedMicros = world.timeline().nowMicros();
-        world.timeline().in(make.clock().lasting(micros) + ANSWER_LATE_MICROS_MAX, () -> {
-            if (isAlive(number) && Math.max(stoodStillUntilMicros, pausedUntilMicros) < askedMicros) {
-                world.invariants().answered(id(), answer.isDone());
+        world.timeline().scheduleIn(spec.clock().toSimulatedMicros(micros) + ANSWER_LATE_MICROS_MAX, () -> {
+            if (isAlive(number) && Math.max(stalledUntilMicros, pausedUntilMicros) < askedMicros) {
+                world.invariants().checkAnswered(id(), answer.isDone());
             }
         });
         return answer;
     }
 
-    private static History.Seen see(SeatMachine machine, Optional<Reservation> sought) {
+    private static History.ReadObservation observeRead(LibraryMachine machine, Optional<Reservation> sought) {
         boolean known =
                 sought.flatMap(each -> machine.state().reservation(each.id())).isPresent();
-        return new History.Seen(machine.appliedIndex(), History.hashOf(machine), known);
+        return new History.ReadObservation(machine.appliedIndex(), History.hashOf(machine), known);
     }
 
     private Deadline deadline(long micros) {
-        return Deadline.in(Duration.ofNanos(micros * 1_000), make.clock());
+        return Deadline.in(Duration.ofNanos(micros * 1_000), spec.clock());
     }
 }

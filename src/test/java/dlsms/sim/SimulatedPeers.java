@@ -23,45 +23,46 @@ final class SimulatedPeers implements Peers {
      *
      * @param alive whether the node has not crashed since they were created
      */
-    record Parts(
+    record Dependencies(
             NodeId self,
             SimulatedClock clock,
-            CrashPlan plan,
+            CrashPlan crashPlan,
             World world,
             SimulatedLogStore log,
             SimulatedDisk disk,
             BooleanSupplier alive) {}
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final World world;
-    private final SortedMap<NodeId, SimulatedSnapshot> open = new TreeMap<>();
+    private final SortedMap<NodeId, SimulatedSnapshot> openSnapshots = new TreeMap<>();
     private final SortedSet<NodeId> sending = new TreeSet<>();
 
-    SimulatedPeers(Parts parts) {
-        this.parts = parts;
+    SimulatedPeers(Dependencies parts) {
+        this.dependencies = parts;
         this.world = parts.world();
     }
 
     @Override
     public void send(List<Envelope> messages) {
-        boolean dies = parts.log().isWritten() && parts.plan().isAt(CrashPoint.AMONG_PROMISES);
+        boolean dies =
+                dependencies.log().isWritten() && dependencies.crashPlan().isPlanned(CrashPoint.AMONG_PROMISES);
         int leaving = dies ? messages.size() / 2 : messages.size();
         messages.subList(0, leaving).forEach(this::send);
         if (dies) {
-            parts.plan().pass(CrashPoint.AMONG_PROMISES);
+            dependencies.crashPlan().crashIfPlanned(CrashPoint.AMONG_PROMISES);
         }
     }
 
     private void send(Envelope said) {
-        NodeId self = parts.self();
-        world.invariants().sending(self, said);
-        Envelope arriving = world.defect().arriving(self, said);
-        world.log().line(self + " -> " + arriving.to() + ": " + arriving.message());
+        NodeId self = dependencies.self();
+        world.invariants().onSend(self, said);
+        Envelope arriving = world.defect().onMessage(self, said);
+        world.log().add(self + " -> " + arriving.to() + ": " + arriving.message());
         SimulatedNode there = world.nodes().get(arriving.to());
         world.network()
-                .carry(
+                .send(
                         new Link(self, arriving.to()),
-                        parts.clock().micros(),
+                        dependencies.clock().micros(),
                         () -> there.receive(self, arriving.message()));
     }
 
@@ -71,59 +72,61 @@ final class SimulatedPeers implements Peers {
         if (!sending.add(to)) {
             return;
         }
-        SimulatedSnapshot snapshot = open.computeIfAbsent(
+        SimulatedSnapshot snapshot = openSnapshots.computeIfAbsent(
                 to,
                 id -> world.defect()
-                        .sent(parts.disk().snapshot(world.luck().dice().nextLong())));
-        world.log().line(parts.self() + " sends " + to + " the snapshot " + snapshot.meta());
-        if (world.defect().installsWhatItSends()) {
-            installHere(snapshot);
+                        .onSnapshotSend(dependencies
+                                .disk()
+                                .snapshot(world.faultSampler().random().nextLong())));
+        world.log().add(dependencies.self() + " sends " + to + " the snapshot " + snapshot.meta());
+        if (world.defect().installsOwnSnapshot()) {
+            installLocally(snapshot);
         }
-        var stream = new SnapshotStream.Parts(
-                parts.self(),
+        var stream = new SnapshotStream.Transfer(
+                dependencies.self(),
                 world.nodes().get(to),
                 snapshot,
                 world,
-                parts.alive(),
+                dependencies.alive(),
                 arrived -> snapshotSent(to, arrived));
         new SnapshotStream(stream).start();
     }
 
-    private void installHere(SimulatedSnapshot snapshot) {
-        SimulatedDisk disk = parts.disk();
+    private void installLocally(SimulatedSnapshot snapshot) {
+        SimulatedDisk disk = dependencies.disk();
         for (int chunk = disk.stage(snapshot); chunk < snapshot.chunks(); chunk++) {
-            disk.take(snapshot, chunk);
+            disk.acceptChunk(snapshot, chunk);
         }
-        world.invariants().installing(parts.self(), snapshot.meta());
+        world.invariants().beforeInstall(dependencies.self(), snapshot.meta());
         disk.install(snapshot.meta());
-        world.invariants().installed(parts.self());
+        world.invariants().afterInstall(dependencies.self());
     }
 
     private void snapshotSent(NodeId to, boolean arrived) {
         sending.remove(to);
         if (arrived) {
-            open.remove(to);
+            openSnapshots.remove(to);
         }
-        if (parts.alive().getAsBoolean()) {
-            world.nodes().get(parts.self()).snapshotSent(to, arrived);
+        if (dependencies.alive().getAsBoolean()) {
+            world.nodes().get(dependencies.self()).snapshotSent(to, arrived);
         }
     }
 
     @Override
     public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
         var answer = new CompletableFuture<Optional<ClockReport>>();
-        if (world.defect().clocksAreSecret()) {
+        if (world.defect().withholdsClockReadings()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         SimulatedNode there = world.nodes().get(peer);
-        var back = new Link(peer, parts.self());
+        var back = new Link(peer, dependencies.self());
         world.network()
-                .carryOnce(
-                        new Link(parts.self(), peer),
-                        parts.clock().micros(),
+                .sendOnce(
+                        new Link(dependencies.self(), peer),
+                        dependencies.clock().micros(),
                         () -> there.clockReport()
                                 .ifPresent(told -> world.network()
-                                        .carryOnce(
+                                        .sendOnce(
                                                 back,
                                                 there.clock().micros(),
                                                 () -> complete(answer, Optional.of(told)))));
@@ -131,37 +134,37 @@ final class SimulatedPeers implements Peers {
     }
 
     @Override
-    public void members(Membership membership) {
-        world.log().line(parts.self() + " knows the members " + membership);
+    public void updateMembers(Membership membership) {
+        world.log().add(dependencies.self() + " knows the members " + membership);
     }
 
     @Override
     public CompletableFuture<ProposalOutcome> forward(NodeId leader, byte[] command, Deadline deadline) {
         var answer = new CompletableFuture<ProposalOutcome>();
         SimulatedNode there = world.nodes().get(leader);
-        var way = new Link(parts.self(), leader);
-        var back = new Link(leader, parts.self());
-        world.network().carryOnce(way, parts.clock().micros(), () -> {
+        var way = new Link(dependencies.self(), leader);
+        var back = new Link(leader, dependencies.self());
+        world.network().sendOnce(way, dependencies.clock().micros(), () -> {
             if (there.isUp()) {
-                long leftMicros = deadline.left(parts.clock()).toNanos() / 1_000;
+                long leftMicros = deadline.remaining(dependencies.clock()).toNanos() / 1_000;
                 there.proposeHere(command, leftMicros)
-                        .thenAccept(result -> world.network()
-                                .carryOnce(back, there.clock().micros(), () -> complete(answer, result)));
+                        .thenAccept(result ->
+                                world.network().sendOnce(back, there.clock().micros(), () -> complete(answer, result)));
             } else {
                 complete(answer, new ProposalOutcome.Refused("connection refused"));
             }
         });
-        long leftMicros = deadline.left(parts.clock()).toNanos() / 1_000;
+        long leftMicros = deadline.remaining(dependencies.clock()).toNanos() / 1_000;
         world.timeline()
-                .at(
-                        parts.clock().micros() + leftMicros,
+                .scheduleAt(
+                        dependencies.clock().micros() + leftMicros,
                         () -> complete(answer, new ProposalOutcome.Unknown("no answer from " + leader)));
         return answer;
     }
 
     // Completes the future, unless the node that asked has crashed since.
     private <T> void complete(CompletableFuture<T> answer, T result) {
-        if (parts.alive().getAsBoolean()) {
+        if (dependencies.alive().getAsBoolean()) {
             answer.complete(result);
         }
     }

@@ -1,13 +1,13 @@
 package dlsms.sim;
 
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.RememberedRequest;
-import dlsms.core.storage.SeatRecords;
 import dlsms.core.storage.StateChange;
 import dlsms.core.storage.StoredHistory;
 import java.time.Instant;
@@ -15,23 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The simulated {@link SeatRecords}. Writes are not synced, so a crash may lose the newest ones. */
-final class SimulatedRecords implements SeatRecords {
+/** The simulated {@link LibraryRecords}. Writes are not synced, so a crash may lose the newest ones. */
+final class SimulatedRecords implements LibraryRecords {
     private final SimulatedDisk disk;
-    private final DiskTrouble trouble;
+    private final DiskFaultState diskFaults;
 
-    SimulatedRecords(SimulatedDisk disk, DiskTrouble trouble) {
+    SimulatedRecords(SimulatedDisk disk, DiskFaultState trouble) {
         this.disk = disk;
-        this.trouble = trouble;
+        this.diskFaults = trouble;
     }
 
     @Override
-    public AppliedState load(SeatState state) {
+    public AppliedState load(LibraryState state) {
         return disk.records().load(state);
     }
 
     @Override
-    public void loadRequests(EachRequest each) {
+    public void loadRequests(RequestConsumer each) {
         disk.records().loadRequests(each);
     }
 
@@ -42,7 +42,7 @@ final class SimulatedRecords implements SeatRecords {
 
     @Override
     public void write(StateChange change) {
-        trouble.check("writing the state");
+        diskFaults.check("writing the state");
         disk.write(change);
     }
 

@@ -27,7 +27,7 @@ final class Simulation {
     /** Runs the scenario and passes each line of the event log to {@code reader}. */
     static Report run(Scenario scenario, Consumer<String> reader) {
         var cluster = new SimulatedCluster(scenario);
-        cluster.log().tell(reader);
+        cluster.log().setListener(reader);
         run(cluster, scenario);
         return cluster.report();
     }
@@ -53,13 +53,13 @@ final class Simulation {
 
     private static boolean run(Options options) throws InterruptedException {
         var campaign = new Campaign(options);
-        options.lasting()
+        options.duration()
                 .ifPresent(lasting -> System.out.println("from seed " + options.fromSeed() + " on, for "
                         + lasting.toSeconds() + " s, on " + options.threads() + " threads"));
         Optional<Campaign.Failure> failure = campaign.run();
         failure.ifPresent(Simulation::explain);
-        if (failure.isEmpty() && campaign.tally().seeds() > 1) {
-            System.out.print(campaign.tally().text(campaign.taken()));
+        if (failure.isEmpty() && campaign.statistics().seeds() > 1) {
+            System.out.print(campaign.statistics().text(campaign.elapsed()));
         }
         return failure.isEmpty();
     }

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * exactly once, complete or interrupted.
  */
 final class SnapshotStream {
-    private static final long PATIENCE_MICROS = 1_000_000;
+    private static final long TIMEOUT_MICROS = 1_000_000;
     private static final long RESTART_MICROS_MAX = 500_000;
 
     /**
@@ -19,7 +19,7 @@ final class SnapshotStream {
      *
      * @param ended called with whether the snapshot arrived completely
      */
-    record Parts(
+    record Transfer(
             NodeId from,
             SimulatedNode to,
             SimulatedSnapshot snapshot,
@@ -27,28 +27,28 @@ final class SnapshotStream {
             BooleanSupplier alive,
             Consumer<Boolean> ended) {}
 
-    private final Parts parts;
+    private final Transfer transfer;
     private final World world;
-    private long progress; // invalidates the callbacks of earlier steps
-    private boolean over;
+    private long generation; // invalidates the callbacks of earlier steps
+    private boolean ended;
 
-    SnapshotStream(Parts parts) {
-        this.parts = parts;
+    SnapshotStream(Transfer parts) {
+        this.transfer = parts;
         this.world = parts.world();
     }
 
     /** Asks the receiver for the next expected chunk, and starts sending there. */
     void start() {
-        await();
-        long asked = progress;
-        carry(() -> answer(asked, parts.to().disk().stage(parts.snapshot())));
+        restartTimeout();
+        long asked = generation;
+        send(() -> acknowledge(asked, transfer.to().disk().stage(transfer.snapshot())));
     }
 
     // Sends over the stream's own ordered connection: a chunk arrives exactly once, or the stream breaks.
-    private void carry(Runnable arrives) {
-        var way = new Link(parts.from(), parts.to().id());
-        world.network().carryOnce(way, world.timeline().nowMicros(), () -> {
-            if (!parts.to().isUp()) {
+    private void send(Runnable arrives) {
+        var way = new Link(transfer.from(), transfer.to().id());
+        world.network().sendOnce(way, world.timeline().nowMicros(), () -> {
+            if (!transfer.to().isUp()) {
                 end(false);
             } else {
                 arrives.run();
@@ -56,64 +56,72 @@ final class SnapshotStream {
         });
     }
 
-    private void answer(long asked, int wanted) {
-        var back = new Link(parts.to().id(), parts.from());
-        world.network().carryOnce(back, world.timeline().nowMicros(), () -> {
-            if (!over && asked == progress) {
-                next(wanted);
+    private void acknowledge(long asked, int wanted) {
+        var back = new Link(transfer.to().id(), transfer.from());
+        world.network().sendOnce(back, world.timeline().nowMicros(), () -> {
+            if (!ended && asked == generation) {
+                sendChunk(wanted);
             }
         });
     }
 
-    private void next(int chunk) {
-        if (!parts.alive().getAsBoolean() || world.luck().strikes(Fault.SNAPSHOT_BROKEN, 0.02)) {
+    private void sendChunk(int chunk) {
+        if (!transfer.alive().getAsBoolean() || world.faultSampler().occurs(Fault.SNAPSHOT_BROKEN, 0.02)) {
             end(false);
             return;
         }
-        if (chunk == parts.snapshot().chunks()) {
+        if (chunk == transfer.snapshot().chunks()) {
             end(true);
             return;
         }
-        await();
-        long asked = progress;
-        carry(() -> arrive(chunk, asked));
-        if (world.luck().strikes(Fault.SNAPSHOT_REPEATED, 0.05)) {
-            world.timeline().in(dice().nextLong(3_000_000), () -> parts.to().takeChunk(parts.snapshot(), chunk));
+        restartTimeout();
+        long asked = generation;
+        send(() -> onChunk(chunk, asked));
+        if (world.faultSampler().occurs(Fault.SNAPSHOT_REPEATED, 0.05)) {
+            world.timeline()
+                    .scheduleIn(
+                            random().nextLong(3_000_000), () -> transfer.to().receiveChunk(transfer.snapshot(), chunk));
         }
     }
 
-    private void arrive(int chunk, long asked) {
-        boolean last = chunk + 1 == parts.snapshot().chunks();
-        if (last && world.luck().mayStrike(Fault.CRASH_IN_INSTALL) && dice().nextInt(4) == 0) {
-            CrashPoint point = CrashPoint.IN_AN_INSTALL.get(dice().nextInt(2));
-            parts.to()
-                    .crashAt(point, () -> world.timeline().in(dice().nextLong(RESTART_MICROS_MAX), parts.to()::start));
+    private void onChunk(int chunk, long asked) {
+        boolean last = chunk + 1 == transfer.snapshot().chunks();
+        if (last && world.faultSampler().isEnabled(Fault.CRASH_IN_INSTALL) && random().nextInt(4) == 0) {
+            CrashPoint point = CrashPoint.INSTALL_POINTS.get(random().nextInt(2));
+            transfer.to()
+                    .crashAt(
+                            point,
+                            () -> world.timeline()
+                                    .scheduleIn(random().nextLong(RESTART_MICROS_MAX), transfer.to()::start));
         }
-        parts.to().takeChunk(parts.snapshot(), chunk);
-        parts.to().disk().wanted(parts.snapshot()).ifPresentOrElse(wanted -> answer(asked, wanted), () -> end(false));
+        transfer.to().receiveChunk(transfer.snapshot(), chunk);
+        transfer.to()
+                .disk()
+                .nextExpectedChunk(transfer.snapshot())
+                .ifPresentOrElse(wanted -> acknowledge(asked, wanted), () -> end(false));
     }
 
-    private RandomGenerator dice() {
-        return world.luck().dice();
+    private RandomGenerator random() {
+        return world.faultSampler().random();
     }
 
-    private void await() {
-        progress += 1;
-        long asked = progress;
-        world.timeline().in(PATIENCE_MICROS, () -> {
-            if (asked == progress) {
+    private void restartTimeout() {
+        generation += 1;
+        long asked = generation;
+        world.timeline().scheduleIn(TIMEOUT_MICROS, () -> {
+            if (asked == generation) {
                 end(false);
             }
         });
     }
 
     private void end(boolean arrived) {
-        if (!over) {
-            over = true;
+        if (!ended) {
+            ended = true;
             world.log()
-                    .line("snapshot " + parts.snapshot().meta() + " from " + parts.from() + " to "
-                            + parts.to().id() + (arrived ? " has arrived" : " breaks off"));
-            parts.ended().accept(arrived);
+                    .add("snapshot " + transfer.snapshot().meta() + " from " + transfer.from() + " to "
+                            + transfer.to().id() + (arrived ? " has arrived" : " breaks off"));
+            transfer.ended().accept(arrived);
         }
     }
 }

@@ -17,34 +17,34 @@ final class Timeline {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private long nowMicros;
     private long sequence;
-    private long happened;
+    private long eventCount;
 
     long nowMicros() {
         return nowMicros;
     }
 
     /** Returns the number of events that have run. */
-    long happened() {
-        return happened;
+    long eventCount() {
+        return eventCount;
     }
 
     /** Schedules an action. A time in the past means now. */
-    void at(long micros, Runnable action) {
+    void scheduleAt(long micros, Runnable action) {
         sequence += 1;
         events.add(new Event(Math.max(micros, nowMicros), sequence, action));
     }
 
-    void in(long micros, Runnable action) {
-        at(nowMicros + micros, action);
+    void scheduleIn(long micros, Runnable action) {
+        scheduleAt(nowMicros + micros, action);
     }
 
     /** Runs the next event. Returns false if there is none. */
-    boolean next() {
+    boolean runNext() {
         Event event = events.poll();
         if (event == null) {
             return false;
         }
-        happened += 1;
+        eventCount += 1;
         nowMicros = event.micros();
         event.action().run();
         return true;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 /** Tests the applied index that the state machine reports while its writes fail. */
 class UnwrittenStateTest {
     private final Timeline timeline = new Timeline();
-    private final DiskTrouble trouble = new DiskTrouble(new SimulatedClock(timeline, 1), new SplittableRandom(1));
+    private final DiskFaultState trouble = new DiskFaultState(new SimulatedClock(timeline, 1), new SplittableRandom(1));
     private final SimulatedDisk disk = new SimulatedDisk(new NodeId("n1"), 1, Membership.NONE);
-    private final SeatMachine machine = new SeatMachine(new SimulatedRecords(disk, trouble), Policy.DEFAULT);
+    private final LibraryMachine machine = new LibraryMachine(new SimulatedRecords(disk, trouble), Policy.DEFAULT);
 
     private LogEntry register(long index) {
-        var command = new SeatCommand.Register("S" + index, "Student", "hash", Role.STUDENT);
+        var command = new LibraryCommand.Register("S" + index, "Student", "hash", Role.STUDENT);
         var request = new Request("r" + index, new Actor(new UserId(0), Role.STAFF, "staff"), command);
         return LogEntry.chained(
                 0, new LogPosition(1, index), LogEntry.Kind.COMMAND, 1_000_000, CommandCodec.encode(request));

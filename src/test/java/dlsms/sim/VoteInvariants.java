@@ -32,24 +32,25 @@ final class VoteInvariants {
         }
     }
 
-    private final Watch watch;
+    private final InvariantChecker checker;
     private final Disks disks;
     private final SortedMap<Ballot, NodeId> votes = new TreeMap<>();
     private final SortedMap<Long, NodeId> leaders = new TreeMap<>();
-    private final SortedMap<NodeId, Message.RequestVote> claims = new TreeMap<>();
+    private final SortedMap<NodeId, Message.RequestVote> voteRequests = new TreeMap<>();
 
-    VoteInvariants(Watch watch, Disks disks) {
-        this.watch = watch;
+    VoteInvariants(InvariantChecker watch, Disks disks) {
+        this.checker = watch;
         this.disks = disks;
     }
 
     /** Called before a log write reaches the disk. */
-    void writing(NodeId node, Optional<HardState> hardState) {
+    void beforeWrite(NodeId node, Optional<HardState> hardState) {
         hardState.ifPresent(next -> {
             HardState last = disks.of(node).hardState();
-            watch.holds(NEVER_BACK, next.term() >= last.term(), () -> node + " goes from " + last + " back to " + next);
-            next.vote().ifPresent(candidate -> oneVote(node, next.term(), candidate));
-            watch.holds(
+            checker.check(
+                    NEVER_BACK, next.term() >= last.term(), () -> node + " goes from " + last + " back to " + next);
+            next.vote().ifPresent(candidate -> checkOneVote(node, next.term(), candidate));
+            checker.check(
                     ONE_VOTE,
                     next.term() > last.term()
                             || last.vote().isEmpty()
@@ -58,60 +59,63 @@ final class VoteInvariants {
         });
     }
 
-    private void oneVote(NodeId voter, long term, NodeId candidate) {
+    private void checkOneVote(NodeId voter, long term, NodeId candidate) {
         long disk = disks.of(voter).number();
         NodeId known = votes.putIfAbsent(new Ballot(voter, disk, term), candidate);
-        watch.holds(
+        checker.check(
                 ONE_VOTE,
                 known == null || known.equals(candidate),
                 () -> voter + " votes for " + candidate + " in term " + term + ", and did for " + known);
     }
 
     /** Called after each turn of a node. */
-    void turned(NodeObservation before, NodeObservation after) {
-        if (after.leads()) {
+    void afterTurn(NodeObservation before, NodeObservation after) {
+        if (after.isLeader()) {
             long term = after.status().term();
             NodeId known = leaders.putIfAbsent(term, after.id());
-            watch.holds(
+            checker.check(
                     ELECTION_SAFETY,
                     known == null || known.equals(after.id()),
                     () -> known + " and " + after.id() + " both lead term " + term);
         }
-        neverBack(before, after);
-        claimIsDurable(after, Optional.ofNullable(claims.remove(after.id())));
-        watch.holds(
+        checkMonotonic(before, after);
+        checkVoteRequestIsDurable(after, Optional.ofNullable(voteRequests.remove(after.id())));
+        checker.check(
                 APPLIED_IS_COMMITTED,
                 after.appliedIndex() <= after.status().commitIndex(),
                 () -> after.id() + " has applied " + after.appliedIndex() + " of " + after.status());
     }
 
     /** Checks that the log that a candidate advertises is on its disk, unless it stepped down in the same turn. */
-    private void claimIsDurable(NodeObservation after, Optional<Message.RequestVote> claim) {
+    private void checkVoteRequestIsDurable(NodeObservation after, Optional<Message.RequestVote> claim) {
         boolean stands = after.status().role() == RaftStatus.RoleName.CANDIDATE;
         SimulatedDisk disk = disks.of(after.id());
         claim.filter(request -> stands && request.term() == after.status().term())
-                .ifPresent(request -> watch.holds(
+                .ifPresent(request -> checker.check(
                         PROMISE_AFTER_WRITE,
                         disk.last().equals(request.last()),
                         () -> after.id() + " says " + request + ", its disk ends at " + disk.last()));
     }
 
-    private void neverBack(NodeObservation before, NodeObservation after) {
+    private void checkMonotonic(NodeObservation before, NodeObservation after) {
         RaftStatus was = before.status();
         RaftStatus is = after.status();
         boolean ahead = is.term() >= was.term()
                 && is.commitIndex() >= was.commitIndex()
                 && after.appliedIndex() >= before.appliedIndex();
-        watch.holds(NEVER_BACK, before.life() != after.life() || ahead, () -> "from " + before + " to " + after);
+        checker.check(
+                NEVER_BACK,
+                before.incarnation() != after.incarnation() || ahead,
+                () -> "from " + before + " to " + after);
     }
 
     /** Called when a node sends a message. */
-    void sending(NodeId from, Envelope envelope) {
+    void onSend(NodeId from, Envelope envelope) {
         SimulatedDisk disk = disks.of(from);
         if (envelope.message() instanceof Message.RequestVote request) {
-            claims.put(from, request);
+            voteRequests.put(from, request);
         }
-        watch.holds(
+        checker.check(
                 PROMISE_AFTER_WRITE,
                 isDurable(from, disk, envelope),
                 () -> from + " says " + envelope + ", its disk " + disk.hardState() + " and " + disk.last());
@@ -151,6 +155,6 @@ final class VoteInvariants {
                 leader.equals(leaders.get(appended.term())) && there.hardState().term() == appended.term();
         return disk.hardState().term() >= appended.term()
                 && disk.lastIndex() >= appended.matchIndex()
-                && (!leads || there.lastIndex() < appended.matchIndex() || there.agrees(disk, appended.matchIndex()));
+                && (!leads || there.lastIndex() < appended.matchIndex() || there.matches(disk, appended.matchIndex()));
     }
 }

@@ -1,10 +1,10 @@
 package dlsms.sim;
 
+import dlsms.core.model.Policy;
 import dlsms.core.rules.CommandGenerator;
 import dlsms.core.rules.DailyDrawGenerator;
 import dlsms.core.rules.LendingGenerator;
 import dlsms.core.rules.StepGenerator;
-import dlsms.core.seat.Policy;
 import dlsms.term.TermCommands;
 import java.util.Optional;
 import java.util.Random;
@@ -14,7 +14,7 @@ import java.util.Random;
  * whereas the clients check guarantees that depend on fixed users and rules.
  */
 enum Workload {
-    /** {@link SimulatedClient}s, {@link Visitors} and {@link Regulars}. */
+    /** {@link SimulatedClient}s, {@link TimingClients} and {@link PresenceClients}. */
     CLIENTS(Policy.DEFAULT),
     /** The commands of {@link StepGenerator}: everything except loans and draws. */
     STEPS(StepGenerator.POLICY),

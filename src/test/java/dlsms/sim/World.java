@@ -11,5 +11,5 @@ record World(
         Disks disks,
         Invariants invariants,
         Defect defect,
-        Luck luck,
+        FaultSampler faultSampler,
         SortedMap<NodeId, SimulatedNode> nodes) {}

@@ -1,15 +1,15 @@
 package dlsms.term;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -23,25 +23,25 @@ import java.util.function.Function;
 final class Attendance {
 
     /** How long before the start people arrive. Until then they also stay in the building between two stays. */
-    private static final Duration EARLY = Duration.ofMinutes(20);
+    private static final Duration ARRIVAL_LEAD_TIME = Duration.ofMinutes(20);
 
-    private static final Duration WORTH_STAYING = Duration.ofMinutes(45);
+    private static final Duration STAY_INSIDE_MAX = Duration.ofMinutes(45);
 
-    private final Pages pages;
+    private final UserView pages;
     private final Person person;
     private final SimulatedTerm term;
-    private final Service service;
+    private final SimulatedService service;
     private final Building building;
-    private final Requests requests;
-    private final Map<ReservationId, Instant> notBefore = new TreeMap<>();
+    private final SeatRequester requests;
+    private final Map<ReservationId, Instant> earliestArrivals = new TreeMap<>();
     private Optional<Reservation> attended = Optional.empty();
-    private Instant outUntil = Instant.EPOCH;
+    private Instant awayUntil = Instant.EPOCH;
     private boolean announcedBreak;
 
     /** The reservation for which the student has simply stayed in a room with a door. */
-    private ReservationId passesNoDoor = new ReservationId(0);
+    private ReservationId continuedInRoom = new ReservationId(0);
 
-    Attendance(Pages pages, SimulatedTerm term, Requests requests) {
+    Attendance(UserView pages, SimulatedTerm term, SeatRequester requests) {
         this.pages = pages;
         this.person = pages.person();
         this.term = term;
@@ -51,52 +51,52 @@ final class Attendance {
     }
 
     /** Notes the time that the student needs to hear of a stay that they didn't make themselves, and to come. */
-    void cannotComeBefore(Reservation stay, Instant moment) {
-        notBefore.put(stay.stayId(), moment);
+    void setEarliestArrival(Reservation stay, Instant moment) {
+        earliestArrivals.put(stay.stayId(), moment);
     }
 
     /** Gets up from the old seat of a stay that staff have moved. */
     void leaveSeatOf(Reservation moved) {
-        if (building.seatOf(person.id())
+        if (building.reservationOf(person.id())
                 .filter(old -> old.stayId().equals(moved.stayId()))
                 .isPresent()) {
             building.standUp(person.id());
         }
     }
 
-    void act(Dice dice) {
+    void act(SeededRandom dice) {
         List<Reservation> agenda = pages.agenda();
         if (agenda.isEmpty()
                 && attended.isEmpty()
                 && building.branchOf(person.id()).isEmpty()
-                && !dice.percent(0.3)) {
+                && !dice.chance(0.3)) {
             return;
         }
         Optional<Reservation> before = attended;
-        attended = due(agenda, dice);
+        attended = stayToAttend(agenda, dice);
         agenda.stream()
-                .filter(each -> isKnown(each) && hasStarted(each) && !attended.equals(Optional.of(each)))
-                .forEach(this::neglect);
+                .filter(each -> canAttend(each) && hasStarted(each) && !attended.equals(Optional.of(each)))
+                .forEach(this::markNeglected);
         agenda.stream().filter(this::isLastAtOwnRoom).forEach(this::checkOut);
         if (attended.isEmpty()) {
-            beIdle(agenda, dice);
-        } else if (!isOut(attended.get())) {
+            idle(agenda, dice);
+        } else if (!isAway(attended.get())) {
             attend(attended.get(), before, dice);
         }
     }
 
     /** Returns the stay to attend: the current one, or else the next. */
-    private Optional<Reservation> due(List<Reservation> agenda, Dice dice) {
+    private Optional<Reservation> stayToAttend(List<Reservation> agenda, SeededRandom dice) {
         List<Reservation> soon = agenda.stream()
-                .filter(each -> each.slot().start().minus(EARLY).isBefore(service.now()))
+                .filter(each -> each.slot().start().minus(ARRIVAL_LEAD_TIME).isBefore(service.now()))
                 .toList();
         for (Reservation each : soon) {
-            if (person.kind() == Person.Kind.FORGETFUL && !notBefore.containsKey(each.stayId())) {
-                notBefore.put(each.stayId(), each.slot().start().plus(dice.minutes(-10, 40)));
+            if (person.kind() == Person.Kind.FORGETFUL && !earliestArrivals.containsKey(each.stayId())) {
+                earliestArrivals.put(each.stayId(), each.slot().start().plus(dice.minutes(-10, 40)));
             }
         }
         List<Reservation> possible = soon.stream()
-                .filter(each -> isKnown(each) && each.slot().end().isAfter(service.now()))
+                .filter(each -> canAttend(each) && each.slot().end().isAfter(service.now()))
                 .toList();
         return possible.stream()
                 .filter(each -> hasStarted(each)
@@ -106,25 +106,25 @@ final class Attendance {
                 .or(() -> possible.stream().findFirst());
     }
 
-    private boolean isKnown(Reservation stay) {
-        return notBefore.getOrDefault(stay.stayId(), Instant.EPOCH).isBefore(service.now()) && !letsGuestsBegin(stay);
+    private boolean canAttend(Reservation stay) {
+        return earliestArrivals.getOrDefault(stay.stayId(), Instant.EPOCH).isBefore(service.now()) && !isHostLate(stay);
     }
 
     /** Hosts come late to every third meeting, if a guest has passed the gate in time and nobody reports the room. */
-    private boolean letsGuestsBegin(Reservation room) {
+    private boolean isHostLate(Reservation room) {
         Instant start = room.slot().start();
         if (person.kind() != Person.Kind.HOST
                 || room.stayId().value() % 3 != 0
                 || attended.isPresent()
                 || room.isReportedEmpty()
-                || service.now().isAfter(start.plus(WORTH_STAYING))) {
+                || service.now().isAfter(start.plus(STAY_INSIDE_MAX))) {
             return false;
         }
         String branch = pages.seat(room.seat()).branch();
         return service.now().isBefore(start.minus(SimulatedTerm.STEP))
                 || room.party().confirmedGuests().stream()
                         .anyMatch(guest -> building.isInside(guest, branch)
-                                && building.enteredByGate(guest).isPresent());
+                                && building.gateEntryTime(guest).isPresent());
     }
 
     private boolean hasStarted(Reservation reservation) {
@@ -135,16 +135,16 @@ final class Attendance {
         return reservation.user().equals(person.id());
     }
 
-    private void neglect(Reservation reservation) {
+    private void markNeglected(Reservation reservation) {
         if (isHost(reservation)) {
-            term.neglected.add(reservation.stayId());
+            term.neglectedStays.add(reservation.stayId());
         }
     }
 
     /** Returns whether a host who left a room to the guests is back in the building, and they have gone. */
     private boolean isLastAtOwnRoom(Reservation room) {
         return person.kind() == Person.Kind.HOST
-                && Instant.MAX.equals(notBefore.get(room.stayId()))
+                && Instant.MAX.equals(earliestArrivals.get(room.stayId()))
                 && isHost(room)
                 && !room.party().confirmedGuests().isEmpty()
                 && building.isInside(person.id(), pages.seat(room.seat()).branch())
@@ -152,54 +152,54 @@ final class Attendance {
     }
 
     private void checkOut(Reservation room) {
-        if (send(new SeatCommand.End(room.id())) instanceof Outcome.Rejected && service.isDown()) {
-            neglect(room);
+        if (send(new LibraryCommand.End(room.id())) instanceof Outcome.Rejected && service.isDown()) {
+            markNeglected(room);
         }
     }
 
-    private void beIdle(List<Reservation> agenda, Dice dice) {
+    private void idle(List<Reservation> agenda, SeededRandom dice) {
         building.standUp(person.id());
-        outUntil = Instant.EPOCH;
-        if (dice.percent(building.branchOf(person.id()).isPresent() || !agenda.isEmpty() ? 0.5 : 100)
+        awayUntil = Instant.EPOCH;
+        if (dice.chance(building.branchOf(person.id()).isPresent() || !agenda.isEmpty() ? 0.5 : 100)
                 && person.friends().isEmpty()) {
             requests.walkIn(dice).ifPresent(free -> {
                 goTo(person.branch(), dice);
-                withProof(proof -> new SeatCommand.SitDown(
+                sendWithProof(proof -> new LibraryCommand.SitDown(
                         person.id(), free.seat(), free.slot().end(), proof));
                 reportEmptySeat(dice);
             });
         } else if (building.branchOf(person.id()).isPresent()
                 && agenda.stream()
-                        .noneMatch(each -> isKnown(each)
-                                && each.slot().start().minus(WORTH_STAYING).isBefore(service.now()))) {
+                        .noneMatch(each -> canAttend(each)
+                                && each.slot().start().minus(STAY_INSIDE_MAX).isBefore(service.now()))) {
             building.leave(person.id(), dice);
         }
     }
 
     /** Going to another branch abandons what is checked in here. */
-    private void goTo(String branch, Dice dice) {
+    private void goTo(String branch, SeededRandom dice) {
         if (!building.isInside(person.id(), branch)) {
-            pages.own().stream()
-                    .filter(own -> isKnown(own)
+            pages.ownReservations().stream()
+                    .filter(own -> canAttend(own)
                             && !pages.seat(own.seat()).branch().equals(branch)
-                            && own.slot().start().minus(WORTH_STAYING).isBefore(service.now()))
-                    .forEach(this::neglect);
+                            && own.slot().start().minus(STAY_INSIDE_MAX).isBefore(service.now()))
+                    .forEach(this::markNeglected);
             building.enter(person.id(), branch, dice);
         }
     }
 
-    private boolean isOut(Reservation stay) {
+    private boolean isAway(Reservation stay) {
         boolean guestsHaveLeft =
-                outUntil.isAfter(service.now().plus(Duration.ofMinutes(10))) && !building.isInUse(stay.id());
+                awayUntil.isAfter(service.now().plus(Duration.ofMinutes(10))) && !building.isInUse(stay.id());
         if (stay.isReportedEmpty() || guestsHaveLeft) {
-            outUntil = Instant.EPOCH;
+            awayUntil = Instant.EPOCH;
         }
-        return outUntil.isAfter(service.now());
+        return awayUntil.isAfter(service.now());
     }
 
-    private void attend(Reservation due, Optional<Reservation> before, Dice dice) {
+    private void attend(Reservation due, Optional<Reservation> before, SeededRandom dice) {
         goTo(pages.seat(due.seat()).branch(), dice);
-        boolean wasSeated = building.seatOf(person.id())
+        boolean wasSeated = building.reservationOf(person.id())
                 .filter(old -> old.seat().equals(due.seat()) && (old.id().equals(due.id()) || hasStarted(due)))
                 .isPresent();
         boolean staysInRoom = wasSeated
@@ -214,7 +214,7 @@ final class Attendance {
                 && due.checkInDeadline().isEmpty() // after a late approval, the page asks for a check-in
                 && due.created().isBefore(due.slot().start())
                 && due.party().equals(before.get().party().withPresent(List.of()))) {
-            passesNoDoor = due.id();
+            continuedInRoom = due.id();
         }
         if (!wasSeated) {
             building.standUp(person.id());
@@ -223,7 +223,7 @@ final class Attendance {
         Optional<Reservation> there =
                 pages.current(due).filter(each -> each.status() == Reservation.Status.CHECKED_IN && mayUse(each));
         if (there.isPresent()
-                && building.seatOf(person.id())
+                && building.reservationOf(person.id())
                         .filter(old -> old.id().equals(due.id()))
                         .isEmpty()) {
             sitDown(there.get(), dice);
@@ -243,90 +243,92 @@ final class Attendance {
         boolean reliesOnGate = person.trustsGates()
                 && !due.isReportedEmpty()
                 && !announcedBreak
-                && building.enteredByGate(person.id())
+                && building.gateEntryTime(person.id())
                         .filter(service.now().minus(Duration.ofHours(10))::isBefore)
                         .isPresent();
         if (isSeated
                 && !due.isReportedEmpty()
-                && (due.id().equals(passesNoDoor) || due.isAway() && !announcedBreak && reliesOnGate)) {
+                && (due.id().equals(continuedInRoom) || due.isAway() && !announcedBreak && reliesOnGate)) {
             return;
         }
         if (!isSeated && building.hasDoor(due.seat()) && service.opensDoor(person, due.seat())) {
             announcedBreak = false;
         } else if (isAwaited
                 && !reliesOnGate
-                && (hasStarted(due) || due.isAway() || pages.rules(due).isOn(BookingRule.CHECK_IN_EARLY_MINUTES))) {
+                && (hasStarted(due)
+                        || due.isAway()
+                        || pages.rules(due).isEnabled(BookingRule.CHECK_IN_EARLY_MINUTES))) {
             announcedBreak &=
-                    !(withProof(proof -> new SeatCommand.CheckIn(due.id(), proof)) instanceof Outcome.CheckedIn);
+                    !(sendWithProof(proof -> new LibraryCommand.CheckIn(due.id(), proof)) instanceof Outcome.CheckedIn);
         }
         announcedBreak &= due.isAway();
     }
 
     /** Sends a command from inside the building, and goes to the desk if the answer says so. */
-    private Outcome withProof(Function<Optional<Proof>, SeatCommand> command) {
+    private Outcome sendWithProof(Function<Optional<Proof>, LibraryCommand> command) {
         Outcome outcome = service.send(person.actor(), command.apply(Optional.of(Proof.CODE)));
         return outcome instanceof Outcome.Rejected why && why.refusal() == Refusal.DESK_NEEDED
                 ? service.send(person.actor(), command.apply(Optional.of(Proof.DESK)))
                 : outcome;
     }
 
-    private void sitDown(Reservation there, Dice dice) {
+    private void sitDown(Reservation there, SeededRandom dice) {
         building.sittingAt(there.seat())
                 .forEach(other -> term.judge.observeMeetingAtSeat(there, other.id(), service.now()));
         Optional<SeatProblem.Kind> problem = building.problemAt(there.seat());
         if (problem.isEmpty() || !isHost(there)) {
             building.sit(person.id(), there);
-        } else if (withProof(proof -> new SeatCommand.ReportProblem(there.id(), problem.get(), proof))
+        } else if (sendWithProof(proof -> new LibraryCommand.ReportProblem(there.id(), problem.get(), proof))
                         instanceof Outcome.Changed(Reservation next)
                 && next.id().equals(there.id())) {
-            if (dice.percent(20)) {
+            if (dice.chance(20)) {
                 walkAway(there, dice);
             } else {
-                send(new SeatCommand.End(there.id()));
-                requests.comeToday(dice);
+                send(new LibraryCommand.End(there.id()));
+                requests.reserveToday(dice);
             }
         } else if (pages.current(there).isPresent()) {
-            send(new SeatCommand.End(there.id()));
+            send(new LibraryCommand.End(there.id()));
         }
     }
 
-    private void work(Reservation there, Dice dice) {
+    private void work(Reservation there, SeededRandom dice) {
         long others = building.sittingAt(there.seat()).count() - 1;
         if (!isHost(there)) {
-            if (dice.percent(2) && building.seatOf(there.user()).isPresent()) {
+            if (dice.chance(2) && building.reservationOf(there.user()).isPresent()) {
                 stepOut(there, dice.minutes(5, 60), dice);
-            } else if (dice.percent(4) && building.branchOf(there.user()).isEmpty()) {
+            } else if (dice.chance(4) && building.branchOf(there.user()).isEmpty()) {
                 if (building.isLeavingNow(there.user())) { // they leave together, so the host should check out
-                    term.neglected.add(there.stayId());
+                    term.neglectedStays.add(there.stayId());
                 }
                 walkAway(there, dice);
             }
-        } else if (others > 0 && building.enteredByGate(person.id()).isPresent() && dice.percent(1.5)) {
+        } else if (others > 0 && building.gateEntryTime(person.id()).isPresent() && dice.chance(1.5)) {
             walkAway(there, dice);
-        } else if (dice.percent(others > 0 ? 5 : 1.5)) {
+        } else if (dice.chance(others > 0 ? 5 : 1.5)) {
             takeBreak(there, others > 0, dice);
-        } else if (dice.percent(0.7)) {
+        } else if (dice.chance(0.7)) {
             leaveEarly(there, dice);
-        } else if (dice.percent(0.7)) {
+        } else if (dice.chance(0.7)) {
             Instant end = there.slot().end().plus(Duration.ofHours(1));
             if (pages.agenda().stream()
                     .noneMatch(
                             other -> other.slot().overlaps(new Slot(there.slot().end(), end)))) {
-                send(new SeatCommand.ChangeEnd(there.id(), end));
+                send(new LibraryCommand.ChangeEnd(there.id(), end));
             }
-        } else if (dice.percent(2)) {
+        } else if (dice.chance(2)) {
             reportEmptySeat(dice);
         }
     }
 
-    private void takeBreak(Reservation there, boolean hasCompany, Dice dice) {
-        boolean hasGates = building.enteredByGate(person.id()).isPresent();
+    private void takeBreak(Reservation there, boolean hasCompany, SeededRandom dice) {
+        boolean hasGates = building.gateEntryTime(person.id()).isPresent();
         if (there.isAway()
-                || pages.own().size() > 1
-                        && pages.own().stream()
+                || pages.ownReservations().size() > 1
+                        && pages.ownReservations().stream()
                                         .filter(own -> own.slot()
                                                 .start()
-                                                .minus(WORTH_STAYING)
+                                                .minus(STAY_INSIDE_MAX)
                                                 .isBefore(service.now()))
                                         .count()
                                 > 1) {
@@ -335,46 +337,47 @@ final class Attendance {
         if (hasCompany && hasGates) {
             stepOut(there, dice.minutes(20, 60), dice);
         } else if (pages.rules(there).has(BookingRule.AWAY_MINUTES)) {
-            announcedBreak = (!hasGates || dice.percent(30))
-                    && send(new SeatCommand.StepAway(there.id())) instanceof Outcome.Changed;
+            announcedBreak = (!hasGates || dice.chance(30))
+                    && send(new LibraryCommand.StepAway(there.id())) instanceof Outcome.Changed;
             stepOut(there, Duration.ofMinutes(4), dice);
         }
     }
 
-    private void stepOut(Reservation there, Duration time, Dice dice) {
-        outUntil =
+    private void stepOut(Reservation there, Duration time, SeededRandom dice) {
+        awayUntil =
                 Collections.min(List.of(service.now().plus(time), there.slot().end()));
         building.leave(person.id(), dice);
     }
 
     /** Leaves for good without checking out, which a host with guests or at an unusable seat need not do. */
-    private void walkAway(Reservation there, Dice dice) {
-        notBefore.put(there.stayId(), Instant.MAX);
+    private void walkAway(Reservation there, SeededRandom dice) {
+        earliestArrivals.put(there.stayId(), Instant.MAX);
         building.leave(person.id(), dice);
     }
 
-    private void leaveEarly(Reservation there, Dice dice) {
+    private void leaveEarly(Reservation there, SeededRandom dice) {
         if (person.kind() == Person.Kind.FORGETFUL) {
-            notBefore.put(there.stayId(), Instant.MAX);
-        } else if (send(new SeatCommand.End(there.id())) instanceof Outcome.Changed) {
-            boolean stays = dice.percent(30)
-                    && !(withProof(proof -> new SeatCommand.Undo(there.id(), proof)) instanceof Outcome.Rejected);
+            earliestArrivals.put(there.stayId(), Instant.MAX);
+        } else if (send(new LibraryCommand.End(there.id())) instanceof Outcome.Changed) {
+            boolean stays = dice.chance(30)
+                    && !(sendWithProof(proof -> new LibraryCommand.Undo(there.id(), proof))
+                            instanceof Outcome.Rejected);
             if (!stays) {
                 building.standUp(person.id());
             }
         }
     }
 
-    private void reportEmptySeat(Dice dice) {
+    private void reportEmptySeat(SeededRandom dice) {
         dice.anyOf(pages.seats())
                 .filter(seat -> building.isInside(person.id(), seat.branch())
                         && building.sittingAt(seat.id()).findAny().isEmpty())
                 .filter(seat -> !pages.isFree(
                         seat.id(), new Slot(service.now(), service.now().plusSeconds(1))))
-                .ifPresent(seat -> withProof(proof -> new PresenceCommand.ReportEmpty(seat.id(), proof)));
+                .ifPresent(seat -> sendWithProof(proof -> new PresenceCommand.ReportEmpty(seat.id(), proof)));
     }
 
-    private Outcome send(SeatCommand command) {
+    private Outcome send(LibraryCommand command) {
         return service.send(person.actor(), command);
     }
 }

@@ -1,11 +1,11 @@
 package dlsms.term;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -22,25 +22,25 @@ final class Building {
     private static final int GATES_PER_BRANCH = 2;
 
     private final Layout layout;
-    private final Service service;
-    private final Story story;
+    private final SimulatedService service;
+    private final TermLog story;
     private final Map<String, List<Gate>> gates = new TreeMap<>();
     private final Map<UserId, Passage> entries = new TreeMap<>();
     private final Map<UserId, Instant> exits = new TreeMap<>();
     private final Map<UserId, Reservation> seated = new TreeMap<>();
     private final Map<SeatId, Obstacle> obstacles = new TreeMap<>();
-    private long passages;
+    private long passageCount;
 
     private record Obstacle(SeatProblem.Kind kind, Instant until) {}
 
-    private record Unreported(UserId user, Passage passage) {}
+    private record PendingPassage(UserId user, Passage passage) {}
 
     private static final class Gate {
-        final Deque<Unreported> queue = new ArrayDeque<>();
+        final Deque<PendingPassage> queue = new ArrayDeque<>();
         Instant offlineUntil = Instant.EPOCH;
     }
 
-    Building(Layout layout, Service service, Story story) {
+    Building(Layout layout, SimulatedService service, TermLog story) {
         this.layout = layout;
         this.service = service;
         this.story = story;
@@ -57,13 +57,13 @@ final class Building {
     }
 
     /** Returns when the user entered through a gate, if they are still inside. */
-    Optional<Instant> enteredByGate(UserId user) {
+    Optional<Instant> gateEntryTime(UserId user) {
         return Optional.ofNullable(entries.get(user))
                 .filter(entry -> gates.containsKey(entry.branch()))
                 .map(Passage::time);
     }
 
-    void enter(UserId user, String branch, Dice dice) {
+    void enter(UserId user, String branch, SeededRandom dice) {
         if (!isInside(user, branch)) {
             leave(user, dice);
             entries.put(user, pass(user, branch, true, dice));
@@ -71,7 +71,7 @@ final class Building {
         }
     }
 
-    void leave(UserId user, Dice dice) {
+    void leave(UserId user, SeededRandom dice) {
         standUp(user);
         branchOf(user).ifPresent(branch -> {
             entries.remove(user);
@@ -90,11 +90,11 @@ final class Building {
         return service.now().equals(exits.get(user));
     }
 
-    private Passage pass(UserId user, String branch, boolean enters, Dice dice) {
-        var passage = new Passage(branch, service.now(), ++passages, enters);
+    private Passage pass(UserId user, String branch, boolean enters, SeededRandom dice) {
+        var passage = new Passage(branch, service.now(), ++passageCount, enters);
         story.add(service.now(), user, () -> (enters ? "enters " : "leaves ") + branch);
         if (gates.containsKey(branch)) {
-            dice.oneOf(gates.get(branch)).queue.add(new Unreported(user, passage));
+            dice.oneOf(gates.get(branch)).queue.add(new PendingPassage(user, passage));
         }
         return passage;
     }
@@ -103,7 +103,8 @@ final class Building {
     void reportPassages() {
         for (Gate gate : gates.values().stream().flatMap(List::stream).toList()) {
             while (!gate.queue.isEmpty() && gate.offlineUntil.isBefore(service.now()) && !service.isDown()) {
-                service.report(gate.queue.element().user(), gate.queue.element().passage());
+                service.reportPassage(
+                        gate.queue.element().user(), gate.queue.element().passage());
                 gate.queue.remove();
             }
         }
@@ -116,7 +117,7 @@ final class Building {
                 .anyMatch(each -> each.user().equals(user));
     }
 
-    void disconnectGate(Duration time, Dice dice) {
+    void disconnectGate(Duration time, SeededRandom dice) {
         dice.anyOf(List.copyOf(gates.values()))
                 .ifPresent(ofBranch ->
                         dice.oneOf(ofBranch).offlineUntil = service.now().plus(time));
@@ -135,7 +136,7 @@ final class Building {
     }
 
     /** Returns the reservation on the strength of which the user sits. */
-    Optional<Reservation> seatOf(UserId user) {
+    Optional<Reservation> reservationOf(UserId user) {
         return Optional.ofNullable(seated.get(user));
     }
 

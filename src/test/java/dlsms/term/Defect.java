@@ -1,24 +1,24 @@
 package dlsms.term;
 
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.Stay;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.Decision;
 import dlsms.core.rules.Library;
-import dlsms.core.rules.SeatRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawPriority;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.Stay;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.rules.LibraryRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public enum Defect {
     /** Cancellations by staff send no message. */
     SILENT_CANCELLATIONS;
 
-    Library.Rules plantedIn(SeatRules rules) {
+    Library.Rules injectInto(LibraryRules rules) {
         return (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             return switch (this) {
@@ -56,23 +56,26 @@ public enum Defect {
                             ? new Decision(new Outcome.Done(), List.of())
                             : right;
                 case INTERRUPTED_STAYS_COUNT ->
-                    changing(
+                    mapChanges(
                             right,
                             changed -> changed.record() instanceof Reservation one
                                             && changed.before().isPresent()
                                             && changed.after().isPresent()
-                                    ? SeatEvent.Changed.updated(
-                                            changed.cause(), changed.before().get(), asGivenBack(one))
+                                    ? LibraryEvent.Changed.updated(
+                                            changed.cause(), changed.before().get(), asRelinquished(one))
                                     : changed);
                 case UNCHECKED_EXTENSIONS ->
-                    command instanceof SeatCommand.ChangeEnd ? rules.decide(state, Library.STAFF, now, command) : right;
+                    command instanceof LibraryCommand.ChangeEnd
+                            ? rules.decide(state, Library.STAFF, now, command)
+                            : right;
                 case IGNORED_NEEDS ->
-                    command instanceof SeatCommand.ReserveAny any
+                    command instanceof LibraryCommand.ReserveAny any
                             ? rules.decide(state, actor, now, withoutFeatures(any))
                             : right;
                 case NEEDLESS_WAITING ->
-                    command instanceof SeatCommand.ReserveAny any && right.outcome() instanceof Outcome.ReservedSeveral
-                            ? waiting(state, now, any.wish())
+                    command instanceof LibraryCommand.ReserveAny any
+                                    && right.outcome() instanceof Outcome.ReservedSeveral
+                            ? waitlistDecision(state, now, any.criteria())
                             : right;
                 case FORGOTTEN_LOSSES ->
                     command instanceof DrawCommand.ServeDraw
@@ -82,24 +85,24 @@ public enum Defect {
                             ? right
                             : followedBy(right, forgottenLosses(state));
                 case VANISHING_ENTRIES ->
-                    command instanceof SeatCommand.ChangeSeat
+                    command instanceof LibraryCommand.ChangeSeat
                             ? followedBy(
                                     right,
                                     state.draws().entries().stream()
                                             .limit(1)
-                                            .map(entry -> SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry)))
+                                            .map(entry -> LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)))
                             : right;
                 case SILENT_CANCELLATIONS ->
-                    changing(
+                    mapChanges(
                             right,
                             changed -> changed.cause() == Cause.CANCELLED
-                                    ? new SeatEvent.Changed(Cause.COMPLETED, changed.before(), changed.after())
+                                    ? new LibraryEvent.Changed(Cause.COMPLETED, changed.before(), changed.after())
                                     : changed);
             };
         };
     }
 
-    private static Reservation asGivenBack(Reservation one) {
+    private static Reservation asRelinquished(Reservation one) {
         Stay stay = one.details().stay();
         boolean isTakenAway = one.details().interrupted() && one.status() == Reservation.Status.CANCELLED;
         return one.with(one.details()
@@ -114,27 +117,27 @@ public enum Defect {
                                 : stay));
     }
 
-    private static Decision changing(Decision decision, UnaryOperator<SeatEvent.Changed> change) {
+    private static Decision mapChanges(Decision decision, UnaryOperator<LibraryEvent.Changed> change) {
         return new Decision(
                 decision.outcome(),
                 decision.events().stream()
-                        .map(event -> event instanceof SeatEvent.Changed changed ? change.apply(changed) : event)
+                        .map(event -> event instanceof LibraryEvent.Changed changed ? change.apply(changed) : event)
                         .toList());
     }
 
-    private static Decision followedBy(Decision decision, Stream<SeatEvent> more) {
+    private static Decision followedBy(Decision decision, Stream<LibraryEvent> more) {
         return new Decision(
                 decision.outcome(),
                 Stream.concat(decision.events().stream(), more).toList());
     }
 
-    private static SeatCommand withoutFeatures(SeatCommand.ReserveAny any) {
+    private static LibraryCommand withoutFeatures(LibraryCommand.ReserveAny any) {
         var place = new SeatPreference(
-                Optional.empty(), any.wish().preferences().getFirst().place(), List.of(), Optional.empty());
-        return new SeatCommand.ReserveAny(any.wish().with(List.of(place)), any.together(), any.orWait());
+                Optional.empty(), any.criteria().preferences().getFirst().place(), List.of(), Optional.empty());
+        return new LibraryCommand.ReserveAny(any.criteria().with(List.of(place)), any.together(), any.orWait());
     }
 
-    private static Decision waiting(SeatState state, Instant now, SeatWish wish) {
+    private static Decision waitlistDecision(LibraryState state, Instant now, SeatCriteria wish) {
         SeatPreference preference = wish.preferences().getFirst();
         var entry = new WaitlistEntry(
                 new WaitlistId(state.lastIds().waitlist() + 1),
@@ -147,17 +150,18 @@ public enum Defect {
                 Optional.empty(),
                 Optional.empty(),
                 "",
-                Optional.of(new SeatNeeds(preference.features(), wish.party().people(), true)));
+                Optional.of(
+                        new SeatRequirements(preference.features(), wish.party().people(), true)));
         return new Decision(
-                new Outcome.WaitlistJoined(entry), List.of(SeatEvent.Changed.added(Cause.WAITLIST_JOINED, entry)));
+                new Outcome.WaitlistJoined(entry), List.of(LibraryEvent.Changed.added(Cause.WAITLIST_JOINED, entry)));
     }
 
-    private static Stream<SeatEvent> forgottenLosses(SeatState state) {
+    private static Stream<LibraryEvent> forgottenLosses(LibraryState state) {
         return state.users().stream()
-                .filter(user -> user.number() == 2 && user.standing().history().drawLosses() >= 0)
-                .map(user -> SeatEvent.Changed.updated(
+                .filter(user -> user.number() == 2 && user.details().history().drawLosses() >= 0)
+                .map(user -> LibraryEvent.Changed.updated(
                         Cause.DRAW_LOSSES_COUNTED,
                         user,
-                        user.with(user.standing().history().with(new DrawPriority(-1, 0, List.of())))));
+                        user.with(user.details().history().with(new DrawPriority(-1, 0, List.of())))));
     }
 }

@@ -2,20 +2,20 @@ package dlsms.term;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.StaffRole;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.StaffRole;
-import dlsms.core.seat.value.UserId;
 import dlsms.feature.settings.TimeZones;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -48,62 +48,62 @@ final class Layout {
             "Pia", "Quin", "Raj", "Sue", "Tom", "Uma", "Val", "Wen", "Xia", "Yan", "Zoe");
 
     /** The term begins in March, so that the clocks change during it in all zones but one. */
-    final Instant begin;
+    final Instant start;
 
-    final boolean bindsDeskStaff;
+    final boolean limitsDeskStaff;
     final Set<String> branchesWithGates = new TreeSet<>();
     final Set<SeatId> roomsWithDoors = new TreeSet<>();
     final List<Person> people = new ArrayList<>();
-    final List<SeatCommand> setup = new ArrayList<>();
+    final List<LibraryCommand> setup = new ArrayList<>();
 
-    private final Dice dice;
-    private int seats;
+    private final SeededRandom random;
+    private int seatCount;
 
     Layout(long seed) {
-        dice = new Dice(seed, "layout", 0);
-        begin = Library.MORNING.plus(Duration.ofDays(dice.oneOf(2, 12, 22, 29)));
-        bindsDeskStaff = dice.percent(70);
+        random = new SeededRandom(seed, "layout", 0);
+        start = Library.MORNING.plus(Duration.ofDays(random.oneOf(2, 12, 22, 29)));
+        limitsDeskStaff = random.chance(70);
         for (String branch : BRANCHES) {
-            if (dice.percent(60)) {
+            if (random.chance(60)) {
                 branchesWithGates.add(branch);
             }
         }
         addSeats();
-        setup.add(hours(Scope.ALL, Optional.of(zone(dice.oneOf(ZONES))), dice.oneOf(HOURS), dice.percent(20)));
-        if (dice.percent(30)) {
-            setup.add(hours(new Scope(ANNEX, ""), Optional.empty(), dice.oneOf(HOURS), true));
+        setup.add(hours(Scope.ALL, Optional.of(zone(random.oneOf(ZONES))), random.oneOf(HOURS), random.chance(20)));
+        if (random.chance(30)) {
+            setup.add(hours(new Scope(ANNEX, ""), Optional.empty(), random.oneOf(HOURS), true));
         }
         addPeople();
     }
 
     static ZoneOffsets zone(String name) {
-        return TimeZones.table(name, Library.MORNING).orElseThrow();
+        return TimeZones.offsetTable(name, Library.MORNING).orElseThrow();
     }
 
-    static SeatCommand hours(Scope place, Optional<ZoneOffsets> zone, OpenSpan open, boolean closesOnSundays) {
+    static LibraryCommand hours(Scope place, Optional<ZoneOffsets> zone, OpenSpan open, boolean closesOnSundays) {
         var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
         EnumSet.range(DayOfWeek.MONDAY, closesOnSundays ? DayOfWeek.SATURDAY : DayOfWeek.SUNDAY)
                 .forEach(day -> week.put(day, List.of(open)));
-        return new SeatCommand.SetOpeningHours(
-                place, Optional.of(new SeatCommand.UsualHours(zone, week)), new TreeMap<>(), new TreeSet<>(), true);
+        return new LibraryCommand.SetOpeningHours(
+                place, Optional.of(new LibraryCommand.UsualHours(zone, week)), new TreeMap<>(), new TreeSet<>(), true);
     }
 
     /** The areas have the names that the presets use. */
     private void addSeats() {
-        int desks = dice.between(2, 5);
-        int accessible = dice.between(0, desks - 1);
+        int desks = random.between(2, 5);
+        int accessible = random.between(0, desks - 1);
         for (int desk = 0; desk < desks; desk++) {
             addSeat(
                     MAIN,
                     "Silent",
-                    dice.percent(40),
+                    random.chance(40),
                     desk == accessible ? List.of(SeatFeature.ACCESSIBLE) : List.of(),
                     1);
         }
         addSeat(MAIN, "Groups", true, List.of(), 1);
         addSeat(MAIN, "Doctoral", true, List.of(), 1);
-        IntStream.of(4, 30, dice.oneOf(4, 8))
-                .limit(dice.between(2, 3))
+        IntStream.of(4, 30, random.oneOf(4, 8))
+                .limit(random.between(2, 3))
                 .forEach(size -> addSeat(MAIN, ROOMS, false, List.of(SeatFeature.GROUP_ROOM), size));
         addSeat(MAIN, SEMINAR, false, List.of(SeatFeature.GROUP_ROOM), 8);
         addSeat(ANNEX, "Hall", true, List.of(SeatFeature.ACCESSIBLE), 1);
@@ -116,26 +116,26 @@ final class Layout {
     }
 
     private void addSeat(String branch, String area, boolean power, List<SeatFeature> features, int size) {
-        var id = new SeatId(++seats);
-        setup.add(new SeatCommand.AddSeat(branch, area, power, false, false));
-        features.forEach(feature -> setup.add(
-                new SeatCommand.ChangeSeat(id, SeatChanges.equipped(feature, size), SeatCommand.WhenReserved.REFUSE)));
-        if (size > 1 && dice.percent(60)) {
+        var id = new SeatId(++seatCount);
+        setup.add(new LibraryCommand.AddSeat(branch, area, power, false, false));
+        features.forEach(feature -> setup.add(new LibraryCommand.ChangeSeat(
+                id, SeatChanges.equipped(feature, size), LibraryCommand.WhenReserved.REFUSE)));
+        if (size > 1 && random.chance(60)) {
             roomsWithDoors.add(id);
         }
     }
 
     private void addPeople() {
-        IntStream.range(0, dice.between(5, 8))
+        IntStream.range(0, random.between(5, 8))
                 .forEach(number -> add(Person.Kind.RELIABLE, number == 0 ? ANNEX : MAIN, List.of(), List.of()));
         IntStream.range(0, 2).forEach(number -> add(Person.Kind.FORGETFUL, MAIN, List.of(), List.of()));
         add(Person.Kind.WITH_NEED, MAIN, List.of(SeatFeature.ACCESSIBLE.field()), List.of());
-        add(Person.Kind.WITH_NEED, dice.oneOf(BRANCHES), List.of(Seat.POWER), List.of());
+        add(Person.Kind.WITH_NEED, random.oneOf(BRANCHES), List.of(Seat.POWER), List.of());
         add(Person.Kind.NIGHT_WORKER, MAIN, List.of(), List.of());
         add(Person.Kind.SWITCHED, MAIN, List.of(), List.of());
         add(Person.Kind.DESK_ASSISTANT, MAIN, List.of(), List.of());
         addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST));
-        addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST).subList(0, dice.between(2, 3)));
+        addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST).subList(0, random.between(2, 3)));
         addParty(List.of(Person.Kind.GREEDY, Person.Kind.GREEDY, Person.Kind.GREEDY));
     }
 
@@ -158,15 +158,15 @@ final class Layout {
                 branch,
                 needs,
                 friends,
-                dice.percent(50));
+                random.chance(50));
         people.add(person);
-        setup.add(new SeatCommand.Register(person.name(), person.name(), "hash", Role.STUDENT));
-        String group = kind.isGreedy() && dice.percent(50) ? "guest" : dice.percent(10) ? "doctoral" : "student";
-        UserChange change = UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group));
-        setup.add(new SeatCommand.ChangeUser(
+        setup.add(new LibraryCommand.Register(person.name(), person.name(), "hash", Role.STUDENT));
+        String group = kind.isGreedy() && random.chance(50) ? "guest" : random.chance(10) ? "doctoral" : "student";
+        UserChange change = UserChange.ofBasicFields(Optional.empty(), Optional.empty(), Optional.of(group));
+        setup.add(new LibraryCommand.ChangeUser(
                 person.id(),
                 kind == Person.Kind.DESK_ASSISTANT
-                        ? change.assigned(Optional.of(new Assignment(StaffRole.DESK, List.of(), true)))
+                        ? change.withAssignment(Optional.of(new Assignment(StaffRole.DESK, List.of(), true)))
                         : change));
     }
 }

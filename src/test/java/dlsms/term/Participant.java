@@ -1,6 +1,6 @@
 package dlsms.term;
 
-import dlsms.core.seat.PersonalNotice;
+import dlsms.core.model.PersonalNotice;
 
 /** Somebody or something that acts during a term. */
 interface Participant {
@@ -9,7 +9,7 @@ interface Participant {
     String name();
 
     /** Acts for the current step. The dice are the participant's own. */
-    void act(Dice dice);
+    void act(SeededRandom dice);
 
     /** Receives a message. */
     default void receive(PersonalNotice notice) {}

@@ -1,10 +1,10 @@
 package dlsms.term;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Guest;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 
 /**
@@ -53,8 +53,8 @@ record Person(
         return new Actor(id, Role.STUDENT, name);
     }
 
-    PartyWish party() {
-        return new PartyWish(
+    PartyRequest party() {
+        return new PartyRequest(
                 1, friends.stream().map(friend -> Guest.invited(friend, false)).toList());
     }
 }

@@ -1,11 +1,11 @@
 package dlsms.term;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.feature.settings.RuleFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,20 +25,20 @@ import java.util.stream.Stream;
 /** Draws a library's booking rules: up to two presets, and random rules on top. */
 final class RuleMix {
 
-    private static final List<List<SeatCommand.SetBookingRules>> PRESETS = readPresets();
+    private static final List<List<LibraryCommand.SetBookingRules>> PRESETS = readPresets();
 
-    private final Dice dice;
+    private final SeededRandom random;
     private final Map<Scope, SortedMap<BookingRule, Integer>> values = new TreeMap<>();
     private final Map<Scope, Map<BookingRule, String>> texts = new TreeMap<>();
-    private final List<SeatCommand.SetBookingRules> forSomeDays = new ArrayList<>();
+    private final List<LibraryCommand.SetBookingRules> dateSpecificRules = new ArrayList<>();
 
-    private RuleMix(Dice dice) {
-        this.dice = dice;
+    private RuleMix(SeededRandom dice) {
+        this.random = dice;
     }
 
-    private static List<List<SeatCommand.SetBookingRules>> readPresets() {
+    private static List<List<LibraryCommand.SetBookingRules>> readPresets() {
         try (Stream<Path> files = Files.list(Path.of("src/main/resources/dlsms/pages/presets"))) {
-            List<List<SeatCommand.SetBookingRules>> presets = new ArrayList<>();
+            List<List<LibraryCommand.SetBookingRules>> presets = new ArrayList<>();
             for (Path file : files.sorted().toList()) {
                 presets.add(RuleFiles.commands(Files.readString(file)));
             }
@@ -49,32 +49,33 @@ final class RuleMix {
     }
 
     /** Returns the commands that set the rules. A library of an older level gets only the rules that it knows. */
-    static List<SeatCommand.SetBookingRules> draw(Dice dice, Level level, boolean bindsDeskStaff, LocalDate today) {
+    static List<LibraryCommand.SetBookingRules> generate(
+            SeededRandom dice, Level level, boolean bindsDeskStaff, LocalDate today) {
         var mix = new RuleMix(dice);
         IntStream.range(0, dice.oneOf(0, 0, 1, 1, 2))
                 .forEach(number -> dice.oneOf(PRESETS).forEach(mix::add));
         mix.addLimits();
         mix.addPresence();
-        mix.addRelease();
+        mix.addReleaseRules();
         mix.addAreas();
         mix.addSpecialDays(today);
         mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
         if (bindsDeskStaff && level.has(Behaviour.DESK_STAFF_LIMITS)) {
             mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
         }
-        Stream<SeatCommand.SetBookingRules> usual = mix.values.entrySet().stream()
-                .map(each -> new SeatCommand.SetBookingRules(
+        Stream<LibraryCommand.SetBookingRules> usual = mix.values.entrySet().stream()
+                .map(each -> new LibraryCommand.SetBookingRules(
                         each.getKey(),
                         each.getValue(),
                         new RuleTerms(mix.texts.getOrDefault(each.getKey(), Map.of()), Optional.empty(), "")));
-        return Stream.concat(usual, mix.forSomeDays.stream()).toList();
+        return Stream.concat(usual, mix.dateSpecificRules.stream()).toList();
     }
 
-    private void add(SeatCommand.SetBookingRules preset) {
+    private void add(LibraryCommand.SetBookingRules preset) {
         if (preset.terms().days().isPresent() || !preset.terms().weekdays().isEmpty()) {
             var rules = new TreeMap<>(preset.values());
             rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF);
-            forSomeDays.add(new SeatCommand.SetBookingRules(preset.scope(), rules, preset.terms()));
+            dateSpecificRules.add(new LibraryCommand.SetBookingRules(preset.scope(), rules, preset.terms()));
         } else {
             values.computeIfAbsent(preset.scope(), any -> new TreeMap<>()).putAll(preset.values());
             texts.computeIfAbsent(preset.scope(), any -> new TreeMap<>())
@@ -111,16 +112,16 @@ final class RuleMix {
                         BookingRule.PRESENCE_ON_RETURN)
                 .forEach(flag -> set(Scope.ALL, 40, flag, 1));
         set(Scope.ALL, 5, BookingRule.NO_CHECK_IN, 1);
-        if (dice.percent(45)) {
+        if (random.chance(45)) {
             texts.computeIfAbsent(Scope.ALL, any -> new TreeMap<>())
-                    .put(BookingRule.PRESENCE, dice.oneOf(List.of("code", "desk", "network")));
+                    .put(BookingRule.PRESENCE, random.oneOf(List.of("code", "desk", "network")));
         }
     }
 
-    private void addRelease() {
+    private void addReleaseRules() {
         set(Scope.ALL, 55, BookingRule.HOLD_MINUTES, 10, 30, 120);
         set(Scope.ALL, 70, BookingRule.OFFER_MINUTES, 10, 30);
-        if (dice.percent(70)) {
+        if (random.chance(70)) {
             set(Scope.ALL, 100, BookingRule.AHEAD_DAYS_MAX, 1, 1, 2, 3);
             set(Scope.ALL, 100, BookingRule.AHEAD_FROM, 420, 1_080);
             set(Scope.ALL, 80, BookingRule.DAILY_DRAW, 1);
@@ -142,43 +143,44 @@ final class RuleMix {
     }
 
     private void addSpecialDays(LocalDate today) {
-        if (dice.percent(40)) {
-            LocalDate first = today.plusDays(dice.between(2, 9));
-            var days = Optional.of(new RuleTerms.Days(first, first.plusDays(dice.between(0, 6))));
+        if (random.chance(40)) {
+            LocalDate first = today.plusDays(random.between(2, 9));
+            var days = Optional.of(new RuleTerms.Days(first, first.plusDays(random.between(0, 6))));
             var rules = new TreeMap<>(
-                    dice.percent(50)
+                    random.chance(50)
                             ? Map.of(BookingRule.AHEAD_DAYS_MAX, 1, BookingRule.DAILY_DRAW, 1)
                             : Map.of(BookingRule.DAY_MINUTES_MAX, 120));
-            forSomeDays.add(new SeatCommand.SetBookingRules(
+            dateSpecificRules.add(new LibraryCommand.SetBookingRules(
                     new Scope(Layout.MAIN, ""),
                     rules,
                     new RuleTerms(Map.of(BookingRule.GROUPS_ONLY, "student, doctoral"), days, "")));
         }
-        if (dice.percent(25)) {
+        if (random.chance(25)) {
             var rules = new TreeMap<>(Map.of(
-                    dice.percent(50) ? BookingRule.MINUTES_MAX : BookingRule.DAY_MINUTES_MAX, dice.oneOf(120, 720)));
+                    random.chance(50) ? BookingRule.MINUTES_MAX : BookingRule.DAY_MINUTES_MAX, random.oneOf(120, 720)));
             var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.MONDAY, DayOfWeek.THURSDAY), "");
-            forSomeDays.add(new SeatCommand.SetBookingRules(Scope.ALL, rules, terms));
+            dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, rules, terms));
         }
-        if (dice.percent(25)) {
+        if (random.chance(25)) {
             var rules = new TreeMap<>(
-                    dice.percent(50) ? Map.of(BookingRule.PEOPLE_MIN, 3) : Map.of(BookingRule.APPROVAL_HOURS, 24));
+                    random.chance(50) ? Map.of(BookingRule.PEOPLE_MIN, 3) : Map.of(BookingRule.APPROVAL_HOURS, 24));
             var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.TUESDAY, DayOfWeek.FRIDAY), "");
-            forSomeDays.add(new SeatCommand.SetBookingRules(new Scope(Layout.MAIN, Layout.ROOMS), rules, terms));
+            dateSpecificRules.add(
+                    new LibraryCommand.SetBookingRules(new Scope(Layout.MAIN, Layout.ROOMS), rules, terms));
         }
-        if (dice.percent(20)) {
+        if (random.chance(20)) {
             var terms = new RuleTerms(
                     Map.of(BookingRule.SLOTS, "09:00-13:00, 13:00-17:00"),
                     Optional.empty(),
                     List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY),
                     "");
-            forSomeDays.add(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(), terms));
+            dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(), terms));
         }
     }
 
     private void set(Scope place, double percent, BookingRule rule, int... choices) {
-        if (dice.percent(percent)) {
-            values.computeIfAbsent(place, any -> new TreeMap<>()).put(rule, dice.oneOf(choices));
+        if (random.chance(percent)) {
+            values.computeIfAbsent(place, any -> new TreeMap<>()).put(rule, random.oneOf(choices));
         }
     }
 }

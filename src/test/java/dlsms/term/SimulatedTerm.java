@@ -1,12 +1,12 @@
 package dlsms.term;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
-import dlsms.term.judge.Facts;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
+import dlsms.term.judge.GroundTruth;
 import dlsms.term.judge.Judge;
 import dlsms.term.judge.Step;
 import java.time.Duration;
@@ -20,20 +20,20 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** One term of one library, with its people and a {@link Judge}. It depends only on its {@link TermSpec}. */
-final class SimulatedTerm implements Facts {
+final class SimulatedTerm implements GroundTruth {
 
     /** How often people look at the clock. */
     static final Duration STEP = Duration.ofMinutes(5);
 
     final TermSpec spec;
     final Layout layout;
-    final Story story;
-    final Service service;
+    final TermLog story;
+    final SimulatedService service;
     final Building building;
     final Judge judge;
 
     /** The stays whose users have knowingly not done what they were told. */
-    final Set<ReservationId> neglected = new TreeSet<>();
+    final Set<ReservationId> neglectedStays = new TreeSet<>();
 
     private final Map<UserId, Participant> people = new TreeMap<>();
     private final Consumer<Step> observer;
@@ -43,8 +43,8 @@ final class SimulatedTerm implements Facts {
         this.spec = spec;
         this.observer = observer;
         layout = new Layout(spec.seed());
-        story = new Story(layout.people);
-        service = new Service(spec, layout.begin.minus(Duration.ofHours(1)), this::observe);
+        story = new TermLog(layout.people);
+        service = new SimulatedService(spec, layout.start.minus(Duration.ofHours(1)), this::observe);
         building = new Building(layout, service, story);
         judge = new Judge(service.state(), this);
         for (Person person : layout.people) {
@@ -62,14 +62,14 @@ final class SimulatedTerm implements Facts {
 
     SimulatedTerm run() {
         layout.setup.forEach(service::send);
-        new Staff(this).setRules(new Dice(spec.seed(), "rules", 0));
+        new Staff(this).setRules(new SeededRandom(spec.seed(), "rules", 0));
         List<Participant> participants = participants();
         for (int day = spec.firstDay(); day < spec.days(); day++) {
             int number = day;
-            List<Dice> dice = participants.stream()
-                    .map(each -> new Dice(spec.seed(), each.name(), number))
+            List<SeededRandom> dice = participants.stream()
+                    .map(each -> new SeededRandom(spec.seed(), each.name(), number))
                     .toList();
-            Instant begin = layout.begin.plus(Duration.ofDays(day));
+            Instant begin = layout.start.plus(Duration.ofDays(day));
             for (Instant time = begin; time.isBefore(begin.plus(Duration.ofDays(1))); time = time.plus(STEP)) {
                 service.advanceTo(time);
                 building.reportPassages();
@@ -78,13 +78,13 @@ final class SimulatedTerm implements Facts {
                 }
             }
         }
-        judge.conclude();
+        judge.finish();
         return this;
     }
 
     List<Participant> participants() {
         return Stream.concat(people.values().stream(), new Staff(this).actions().stream())
-                .filter(each -> !spec.leftOut().contains(each.name()))
+                .filter(each -> !spec.excluded().contains(each.name()))
                 .toList();
     }
 
@@ -102,12 +102,12 @@ final class SimulatedTerm implements Facts {
     }
 
     @Override
-    public boolean hasFollowed(UserId user, ReservationId stay) {
+    public boolean hasComplied(UserId user, ReservationId stay) {
         Person person = person(user);
         return person.kind() != Person.Kind.FORGETFUL
                 && !person.kind().isGreedy()
-                && !spec.leftOut().contains(person.name())
-                && !neglected.contains(stay);
+                && !spec.excluded().contains(person.name())
+                && !neglectedStays.contains(stay);
     }
 
     @Override
@@ -137,11 +137,11 @@ final class SimulatedTerm implements Facts {
                 && !service.state().rules().isSet(BookingRule.LIMITS_FOR_DESK_STAFF);
         return user.value() > 0
                 && person(user).kind() == Person.Kind.DESK_ASSISTANT
-                && (!layout.bindsDeskStaff || isMissing);
+                && (!layout.limitsDeskStaff || isMissing);
     }
 
     @Override
-    public Outcome answerTo(UserId user, SeatCommand command) {
-        return service.answerTo(user, command);
+    public Outcome dryRun(UserId user, LibraryCommand command) {
+        return service.dryRun(user, command);
     }
 }

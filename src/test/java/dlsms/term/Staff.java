@@ -3,32 +3,32 @@ package dlsms.term;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.IssuedKey;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,8 +45,8 @@ import java.util.stream.Stream;
 final class Staff {
 
     private final SimulatedTerm term;
-    private final Service service;
-    private final SeatState state;
+    private final SimulatedService service;
+    private final LibraryState state;
 
     Staff(SimulatedTerm term) {
         this.term = term;
@@ -56,28 +56,28 @@ final class Staff {
 
     List<Participant> actions() {
         return List.of(
-                new Occurrence("approvals", 200, this::decideApproval),
-                new Occurrence("seat closures", 3, this::closeSeat),
-                new Occurrence(
+                new RandomEvent("approvals", 200, this::decideApproval),
+                new RandomEvent("seat closures", 3, this::closeSeat),
+                new RandomEvent(
                         "reopenings",
                         3,
                         dice -> changeSeat(
                                 anySeat(dice),
                                 SeatChange.builder()
                                         .maintenance(false)
-                                        .closing(SeatDetails.Closing.NONE)
+                                        .closing(SeatDetails.Closure.NONE)
                                         .build(),
                                 dice)),
-                new Occurrence(
+                new RandomEvent(
                         "answers to reports",
                         60,
                         dice -> dice.anyOf(state.seatIndex().reported())
                                 .ifPresent(seat ->
-                                        service.send(new SeatCommand.EndSeatReport(seat.id(), dice.percent(50))))),
-                new Occurrence("credentials", 7, this::useCredentials),
-                new Occurrence("pictures", 3, this::setPicture),
-                new Occurrence("special days", 0.8, this::setSpecialDay),
-                new Occurrence(
+                                        service.send(new LibraryCommand.EndSeatReport(seat.id(), dice.chance(50))))),
+                new RandomEvent("credentials", 7, this::useCredentials),
+                new RandomEvent("pictures", 3, this::setPicture),
+                new RandomEvent("special days", 0.8, this::setSpecialDay),
+                new RandomEvent(
                         "new hours",
                         0.15,
                         dice -> setHours(
@@ -87,81 +87,83 @@ final class Staff {
                                         .orElseThrow()
                                         .zone()
                                         .orElseThrow())),
-                new Occurrence("zone corrections", 0.1, dice -> setHours(dice, Layout.zone(dice.oneOf(Layout.ZONES)))),
-                new Occurrence("new rules", 0.15, this::setRules),
-                new Occurrence("imports", 7, this::importReservation),
-                new Occurrence("reservations by staff", 10, this::reserve),
-                new Occurrence(
+                new RandomEvent("zone corrections", 0.1, dice -> setHours(dice, Layout.zone(dice.oneOf(Layout.ZONES)))),
+                new RandomEvent("new rules", 0.15, this::setRules),
+                new RandomEvent("imports", 7, this::importReservation),
+                new RandomEvent("reservations by staff", 10, this::reserve),
+                new RandomEvent(
                         "moves by staff",
                         10,
                         dice -> anyReservation(dice)
-                                .ifPresent(one -> service.send(new SeatCommand.Move(one.id(), sameKind(one, dice))))),
-                new Occurrence(
+                                .ifPresent(one ->
+                                        service.send(new LibraryCommand.Move(one.id(), seatOfSameKind(one, dice))))),
+                new RandomEvent(
                         "cancellations by staff",
                         2,
                         dice -> anyReservation(dice)
                                 .filter(one -> one.checkedIn().isEmpty())
-                                .ifPresent(one -> service.send(new SeatCommand.Cancel(one.id())))),
-                new Occurrence("loans", 0.5, this::lend),
-                new Occurrence(
+                                .ifPresent(one -> service.send(new LibraryCommand.Cancel(one.id())))),
+                new RandomEvent("loans", 0.5, this::lend),
+                new RandomEvent(
                         "changes of group",
                         0.5,
-                        dice -> service.send(new SeatCommand.ChangeUser(
+                        dice -> service.send(new LibraryCommand.ChangeUser(
                                 anyPerson(dice),
-                                UserChange.described(
+                                UserChange.ofBasicFields(
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.of(dice.oneOf(List.of("student", "student", "doctoral", "guest"))))))),
-                new Occurrence(
+                new RandomEvent(
                         "blocks",
                         1,
-                        dice -> service.send(new SeatCommand.ChangeUser(
+                        dice -> service.send(new LibraryCommand.ChangeUser(
                                 anyPerson(dice), UserChange.NONE.blocked(Optional.of(true))))),
-                new Occurrence(
+                new RandomEvent(
                         "unblocks",
                         3,
                         dice -> state.users().stream()
-                                .filter(user -> user.standing().blocked() && !user.isErased())
+                                .filter(user -> user.details().isBlocked() && !user.isErased())
                                 .findFirst()
-                                .ifPresent(user -> service.send(new SeatCommand.ChangeUser(
+                                .ifPresent(user -> service.send(new LibraryCommand.ChangeUser(
                                         user.id(), UserChange.NONE.blocked(Optional.of(false)))))),
-                new Occurrence("erasures", 0.05, dice -> service.send(new SeatCommand.EraseUser(anyPerson(dice)))),
-                new Occurrence(
+                new RandomEvent("erasures", 0.05, dice -> service.send(new LibraryCommand.EraseUser(anyPerson(dice)))),
+                new RandomEvent(
                         "broken seats",
                         3,
                         dice -> term.building.obstruct(anySeat(dice), SeatProblem.Kind.BROKEN, dice.minutes(120, 900))),
-                new Occurrence(
+                new RandomEvent(
                         "strangers",
                         15,
                         dice -> term.building.obstruct(anySeat(dice), SeatProblem.Kind.OCCUPIED, dice.minutes(20, 60))),
-                new Occurrence("offline gates", 5, dice -> term.building.disconnectGate(dice.minutes(10, 400), dice)),
-                new Occurrence(
+                new RandomEvent("offline gates", 5, dice -> term.building.disconnectGate(dice.minutes(10, 400), dice)),
+                new RandomEvent(
                         "outages",
                         0.7,
-                        dice -> service.failFor(dice.percent(50) ? dice.minutes(2, 60) : dice.minutes(600, 1_800))));
+                        dice -> service.failFor(dice.chance(50) ? dice.minutes(2, 60) : dice.minutes(600, 1_800))));
     }
 
-    void setRules(Dice dice) {
+    void setRules(SeededRandom dice) {
         for (BookingRules old : List.copyOf(state.rules().all())) {
-            service.send(new SeatCommand.SetBookingRules(
+            service.send(new LibraryCommand.SetBookingRules(
                     old.scope(),
                     new TreeMap<>(),
                     new RuleTerms(Map.of(), old.terms().days(), old.terms().weekdays(), "")));
         }
         // People aren't told of new rules, so they may act by the old ones for the stays that they already have.
-        reservations().forEach(each -> term.neglected.add(each.stayId()));
-        RuleMix.draw(dice, state.level(), term.layout.bindsDeskStaff, today()).forEach(service::send);
+        reservations().forEach(each -> term.neglectedStays.add(each.stayId()));
+        RuleMix.generate(dice, state.level(), term.layout.limitsDeskStaff, today())
+                .forEach(service::send);
     }
 
     private LocalDate today() {
         return state.calendars().at(Scope.ALL).day(service.now());
     }
 
-    private SeatId anySeat(Dice dice) {
+    private SeatId anySeat(SeededRandom dice) {
         return new SeatId(dice.between(1, state.seats().size()));
     }
 
-    private UserId anyPerson(Dice dice) {
+    private UserId anyPerson(SeededRandom dice) {
         return dice.oneOf(term.layout.people).id();
     }
 
@@ -173,12 +175,12 @@ final class Staff {
     }
 
     /** Prefers the reservations that need attention: those whose user is away. */
-    private Optional<Reservation> anyReservation(Dice dice) {
+    private Optional<Reservation> anyReservation(SeededRandom dice) {
         List<Reservation> all = reservations();
         return dice.anyOf(all.stream().filter(Reservation::isAway).toList()).or(() -> dice.anyOf(all));
     }
 
-    private SeatId sameKind(Reservation reservation, Dice dice) {
+    private SeatId seatOfSameKind(Reservation reservation, SeededRandom dice) {
         Seat own = state.seat(reservation.seat()).orElseThrow();
         return dice.oneOf(state.seats().stream()
                         .filter(seat -> seat.branch().equals(own.branch()) && seat.isRoom() == own.isRoom())
@@ -186,58 +188,59 @@ final class Staff {
                 .id();
     }
 
-    private Slot later(Dice dice, int daysMax) {
+    private Slot futureSlot(SeededRandom dice, int daysMax) {
         Instant start =
                 service.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(dice.between(2, 24 * daysMax)));
         return new Slot(start, start.plus(Duration.ofMinutes(dice.oneOf(45, 60, 120, 300))));
     }
 
-    private void decideApproval(Dice dice) {
+    private void decideApproval(SeededRandom dice) {
         state.parties()
                 .awaitingApproval()
                 .findFirst()
-                .ifPresent(room -> service.send(new PartyCommand.DecideApproval(room.id(), dice.percent(85))));
+                .ifPresent(room -> service.send(new PartyCommand.DecideApproval(room.id(), dice.chance(85))));
     }
 
-    private void closeSeat(Dice dice) {
-        Slot slot =
-                dice.percent(40) ? new Slot(service.now(), service.now().plus(dice.minutes(30, 600))) : later(dice, 2);
+    private void closeSeat(SeededRandom dice) {
+        Slot slot = dice.chance(40)
+                ? new Slot(service.now(), service.now().plus(dice.minutes(30, 600)))
+                : futureSlot(dice, 2);
         Optional<Reservation> reserved = anyReservation(dice);
-        SeatId seat = reserved.isPresent() && dice.percent(50) ? reserved.get().seat() : anySeat(dice);
-        changeSeat(seat, dice.percent(15) ? Library.closed(true) : SeatChanges.closed(slot, "Repairs"), dice);
+        SeatId seat = reserved.isPresent() && dice.chance(50) ? reserved.get().seat() : anySeat(dice);
+        changeSeat(seat, dice.chance(15) ? Library.maintenance(true) : SeatChanges.closed(slot, "Repairs"), dice);
     }
 
-    private void changeSeat(SeatId seat, SeatChange change, Dice dice) {
-        service.send(new SeatCommand.ChangeSeat(
-                seat, change, dice.percent(70) ? SeatCommand.WhenReserved.MOVE : SeatCommand.WhenReserved.CANCEL));
+    private void changeSeat(SeatId seat, SeatChange change, SeededRandom dice) {
+        service.send(new LibraryCommand.ChangeSeat(
+                seat, change, dice.chance(70) ? LibraryCommand.WhenReserved.MOVE : LibraryCommand.WhenReserved.CANCEL));
     }
 
-    private void setSpecialDay(Dice dice) {
+    private void setSpecialDay(SeededRandom dice) {
         List<OpenSpan> open =
                 dice.oneOf(List.of(List.of(), List.of(OpenSpan.of(480, 720)), List.of(OpenSpan.of(660, 1_200))));
         var days = new TreeMap<>(Map.of(today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
-        service.send(new SeatCommand.SetOpeningHours(
-                dice.percent(50) ? Scope.ALL : new Scope(Layout.MAIN, ""),
+        service.send(new LibraryCommand.SetOpeningHours(
+                dice.chance(50) ? Scope.ALL : new Scope(Layout.MAIN, ""),
                 Optional.empty(),
                 days,
                 new TreeSet<>(),
                 true));
     }
 
-    private void setHours(Dice dice, ZoneOffsets zone) {
-        service.send(Layout.hours(Scope.ALL, Optional.of(zone), dice.oneOf(Layout.HOURS), dice.percent(20)));
+    private void setHours(SeededRandom dice, ZoneOffsets zone) {
+        service.send(Layout.hours(Scope.ALL, Optional.of(zone), dice.oneOf(Layout.HOURS), dice.chance(20)));
     }
 
-    private void importReservation(Dice dice) {
+    private void importReservation(SeededRandom dice) {
         List<Person> switched = term.layout.people.stream()
                 .filter(person ->
                         person.kind() == Person.Kind.SWITCHED || person.kind().isGreedy())
                 .toList();
-        UserId user = dice.percent(60) ? dice.oneOf(switched).id() : anyPerson(dice);
+        UserId user = dice.chance(60) ? dice.oneOf(switched).id() : anyPerson(dice);
         var row = new ImportReservations.Row(
                 user,
                 anySeat(dice),
-                later(dice, dice.oneOf(1, 1, 10)),
+                futureSlot(dice, dice.oneOf(1, 1, 10)),
                 Reservation.Status.CONFIRMED,
                 service.now(),
                 Optional.empty(),
@@ -247,21 +250,21 @@ final class Staff {
     }
 
     /** Staff may reserve any seat, even one that is offered to somebody. */
-    private void reserve(Dice dice) {
+    private void reserve(SeededRandom dice) {
         UserId user = anyPerson(dice);
         Optional<Offer> offer = dice.anyOf(state.waitlist().all().stream()
                 .flatMap(entry -> entry.offer().stream())
                 .filter(each -> each.slot().start().isAfter(service.now().plus(Duration.ofHours(1))))
                 .toList());
         if (term.person(user).kind() != Person.Kind.SWITCHED) {
-            service.send(new SeatCommand.Reserve(
+            service.send(new LibraryCommand.Reserve(
                     user,
                     offer.map(Offer::seat).orElseGet(() -> anySeat(dice)),
-                    offer.map(Offer::slot).orElseGet(() -> later(dice, 5))));
+                    offer.map(Offer::slot).orElseGet(() -> futureSlot(dice, 5))));
         }
     }
 
-    private void lend(Dice dice) {
+    private void lend(SeededRandom dice) {
         LocalDate first = today().plusDays(dice.between(0, 3));
         service.send(new LoanCommand.Lend(
                 dice.between(1, 4),
@@ -272,24 +275,23 @@ final class Staff {
     }
 
     /** A librarian who reserves nothing signs in and out with a second factor, and gives a program a key. */
-    private void useCredentials(Dice dice) {
+    private void useCredentials(SeededRandom dice) {
         Stream.of("Librarian", "api:campus app")
                 .filter(id -> state.userByStudentId(id).isEmpty())
-                .forEach(id -> service.send(new SeatCommand.Register(id, id, "hash", Role.STUDENT)));
+                .forEach(id -> service.send(new LibraryCommand.Register(id, id, "hash", Role.STUDENT)));
         state.userByStudentId("Librarian").ifPresent(librarian -> {
             Actor own = Actor.of(librarian);
             long step = service.now().getEpochSecond() / 30;
             service.send(own, new CredentialCommand.AddSecondFactor(librarian.id(), "seed", step));
             service.send(
-                    own,
-                    new CredentialCommand.UseSecondFactor(librarian.id(), "seed", dice.percent(50) ? step + 1 : 0));
+                    own, new CredentialCommand.UseSecondFactor(librarian.id(), "seed", dice.chance(50) ? step + 1 : 0));
             service.send(
                     own,
                     new PrivacyCommand.EndSession(
                             librarian.id(),
                             service.now(),
                             Optional.of(service.now().plus(Duration.ofDays(1)))));
-            if (dice.percent(50)) {
+            if (dice.chance(50)) {
                 service.send(new CredentialCommand.RemoveSecondFactor(librarian.id()));
             }
             state.userByStudentId("api:campus app")
@@ -298,15 +300,15 @@ final class Staff {
         });
     }
 
-    private void setPicture(Dice dice) {
+    private void setPicture(SeededRandom dice) {
         Seat seat = state.seat(anySeat(dice)).orElseThrow();
         byte version = (byte) dice.between(1, 3);
         var upload = new Picture.Upload(
                 new Picture.File("hash" + version, 1, 4, 3),
                 new Picture.Content("image/png", ByteBuffer.wrap(new byte[] {version})));
-        service.send(new SeatCommand.SetPicture(
+        service.send(new LibraryCommand.SetPicture(
                 Scope.of(seat),
-                dice.percent(50) ? Optional.of(seat.id()) : Optional.empty(),
-                new Picture.Change(Optional.of(dice.percent(70) ? upload : Picture.Upload.NONE), new TreeMap<>())));
+                dice.chance(50) ? Optional.of(seat.id()) : Optional.empty(),
+                new Picture.Change(Optional.of(dice.chance(70) ? upload : Picture.Upload.NONE), new TreeMap<>())));
     }
 }

@@ -1,8 +1,8 @@
 package dlsms.term;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.PartyCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -11,17 +11,17 @@ import java.util.Deque;
 final class Student implements Participant {
 
     private final Person person;
-    private final Service service;
-    private final Pages pages;
-    private final Requests requests;
+    private final SimulatedService service;
+    private final UserView pages;
+    private final SeatRequester requests;
     private final Attendance attendance;
     private final Deque<PersonalNotice> unread = new ArrayDeque<>();
 
     Student(Person person, SimulatedTerm term) {
         this.person = person;
         this.service = term.service;
-        this.pages = new Pages(service, person);
-        this.requests = new Requests(pages);
+        this.pages = new UserView(service, person);
+        this.requests = new SeatRequester(pages);
         this.attendance = new Attendance(pages, term, requests);
     }
 
@@ -37,40 +37,40 @@ final class Student implements Participant {
             attendance.leaveSeatOf(notice.reservation().orElseThrow());
         }
         if (notice.kind() == PersonalNotice.Kind.DRAW_WON || notice.kind() == PersonalNotice.Kind.RESERVED) {
-            attendance.cannotComeBefore(
+            attendance.setEarliestArrival(
                     notice.reservation().orElseThrow(), notice.time().plus(Duration.ofMinutes(40)));
         }
     }
 
     @Override
-    public void act(Dice dice) {
+    public void act(SeededRandom dice) {
         while (!unread.isEmpty()
                 && !service.isDown()
-                && (dice.percent(60)
+                && (dice.chance(60)
                         || unread.element().time().isBefore(service.now().minus(Duration.ofMinutes(15))))) {
             read(unread.remove(), dice);
         }
-        if (person.kind() == Person.Kind.GUEST && dice.percent(5)) {
+        if (person.kind() == Person.Kind.GUEST && dice.chance(5)) {
             reconsider(dice);
         }
         attendance.act(dice);
         requests.act(dice);
     }
 
-    private void read(PersonalNotice notice, Dice dice) {
+    private void read(PersonalNotice notice, SeededRandom dice) {
         if (notice.kind() == PersonalNotice.Kind.SEAT_FREE
-                && dice.percent(person.kind() == Person.Kind.FORGETFUL ? 30 : 75)) {
+                && dice.chance(person.kind() == Person.Kind.FORGETFUL ? 30 : 75)) {
             requests.takeOffer(notice);
-        } else if (notice.kind() == PersonalNotice.Kind.INVITED && dice.percent(85)) {
-            answer(notice.reservation().orElseThrow(), dice.percent(92));
+        } else if (notice.kind() == PersonalNotice.Kind.INVITED && dice.chance(85)) {
+            answer(notice.reservation().orElseThrow(), dice.chance(92));
         }
     }
 
     /** Answers the invitations that were put off, or takes back an answer, sometimes during the meeting. */
-    private void reconsider(Dice dice) {
+    private void reconsider(SeededRandom dice) {
         dice.anyOf(service.state().parties().invitationsOf(person.id()))
                 .filter(room -> room.slot().contains(service.now()))
-                .ifPresent(room -> answer(room, !room.party().isConfirmedBy(person.id()) || dice.percent(90)));
+                .ifPresent(room -> answer(room, !room.party().isConfirmedBy(person.id()) || dice.chance(90)));
     }
 
     private void answer(Reservation room, boolean accepts) {

@@ -1,12 +1,12 @@
 package dlsms.term;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.UserId;
-import dlsms.term.judge.Shares;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.UserId;
+import dlsms.term.judge.FairnessCheck;
 import dlsms.term.judge.Step;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Adds up terms for a reader: who came, how fairly seats were shared, and what went wrong. Thread-safe. */
 final class Summary {
 
-    private static final List<Cause> COUNTED = List.of(
+    private static final List<Cause> COUNTED_CAUSES = List.of(
             Cause.RESERVED,
             Cause.SAT_DOWN,
             Cause.CHECKED_IN,
@@ -37,7 +37,7 @@ final class Summary {
     /** The number of contested draws from which somebody is a regular entrant. */
     private static final int DRAWS_MIN = 20;
 
-    private static final String ROW = "%-16s %9s %9s %10s %9s %9s %10s %10s%n";
+    private static final String ROW_FORMAT = "%-16s %9s %9s %10s %9s %9s %10s %10s%n";
 
     private final Map<Person.Kind, long[]> byKind = new EnumMap<>(Person.Kind.class);
     private final SortedMap<String, SortedSet<Long>> seedsByFinding = new TreeMap<>();
@@ -69,7 +69,7 @@ final class Summary {
                 .add(seed);
     }
 
-    synchronized boolean hasHeld() {
+    synchronized boolean hasPassed() {
         return seedsByFinding.isEmpty();
     }
 
@@ -79,11 +79,11 @@ final class Summary {
         steps.stream()
                 .flatMap(step -> step.events().stream())
                 .flatMap(event -> event.changed().stream())
-                .filter(changed -> COUNTED.contains(changed.cause()))
+                .filter(changed -> COUNTED_CAUSES.contains(changed.cause()))
                 .forEach(changed -> byKind.computeIfAbsent(
-                                term.person(owner(changed.record())).kind(), any -> new long[COUNTED.size()])[
-                        COUNTED.indexOf(changed.cause())] += 1);
-        for (Shares.Share share : term.judge.shares().all()) {
+                                term.person(owner(changed.record())).kind(), any -> new long[COUNTED_CAUSES.size()])[
+                        COUNTED_CAUSES.indexOf(changed.cause())] += 1);
+        for (FairnessCheck.Share share : term.judge.fairness().all()) {
             if (share.needsAccessibleDesk()) {
                 accessibleWins += share.wins();
                 expectedAccessibleWins += share.expectedWins();
@@ -109,9 +109,9 @@ final class Summary {
 
     synchronized String text() {
         var text = new StringBuilder(String.format(Locale.ROOT, "Terms: %,d, with %,d commands%n%n", terms, commands));
-        text.append(ROW.formatted(
+        text.append(ROW_FORMAT.formatted(
                 "Who came", "reserved", "sat down", "checked in", "no-shows", "offers", "draws won", "draws lost"));
-        byKind.forEach((kind, counts) -> text.append(ROW.formatted(Stream.concat(
+        byKind.forEach((kind, counts) -> text.append(ROW_FORMAT.formatted(Stream.concat(
                         Stream.of(kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')),
                         LongStream.of(counts).boxed())
                 .toArray())));

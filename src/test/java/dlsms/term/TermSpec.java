@@ -1,6 +1,6 @@
 package dlsms.term;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Level;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -10,9 +10,9 @@ import java.util.TreeSet;
  *
  * @param firstDay the day on which people begin to act, from 0
  * @param days the day before which the term ends
- * @param leftOut the names of the people, staff actions and mishaps that don't take part
+ * @param excluded the names of the people, staff actions and mishaps that don't take part
  */
-public record TermSpec(long seed, Level level, int firstDay, int days, SortedSet<String> leftOut, Defect defect) {
+public record TermSpec(long seed, Level level, int firstDay, int days, SortedSet<String> excluded, Defect defect) {
 
     static final int WHOLE_TERM_DAYS = 14 * 7;
 
@@ -22,16 +22,16 @@ public record TermSpec(long seed, Level level, int firstDay, int days, SortedSet
     }
 
     TermSpec during(int first, int end) {
-        return new TermSpec(seed, level, first, end, leftOut, defect);
+        return new TermSpec(seed, level, first, end, excluded, defect);
     }
 
     TermSpec without(Collection<String> names) {
-        var all = new TreeSet<>(leftOut);
+        var all = new TreeSet<>(excluded);
         all.addAll(names);
         return new TermSpec(seed, level, firstDay, days, all, defect);
     }
 
     TermSpec with(Defect planted) {
-        return new TermSpec(seed, level, firstDay, days, leftOut, planted);
+        return new TermSpec(seed, level, firstDay, days, excluded, planted);
     }
 }

@@ -2,8 +2,8 @@ package dlsms.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.Cause;
+import dlsms.core.model.value.Level;
 import dlsms.term.judge.Promise;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class TermTest {
                                             event.changed().ifPresent(changed -> missing.remove(changed.cause()))))
                     .run();
             term.judge.findings().stream().findFirst().ifPresent(finding -> {
-                throw new AssertionError(Reduction.explain(term, finding));
+                throw new AssertionError(TermShrinker.explain(term, finding));
             });
         }
         assertThat(missing).isEmpty();
@@ -48,7 +48,7 @@ class TermTest {
         LongStream.rangeClosed(1, 10)
                 .forEach(seed -> summary.run(TermSpec.of(seed, Level.NEWEST, TermSpec.WHOLE_TERM_DAYS)));
 
-        assertThat(summary.hasHeld()).as(summary::text).isTrue();
+        assertThat(summary.hasPassed()).as(summary::text).isTrue();
     }
 
     @Test
@@ -94,7 +94,7 @@ class TermTest {
     void failureIsReducedToTheStoryOfAFewPeople() {
         SimulatedTerm term = SimulatedTerm.run(TermSpec.of(1, Level.NEWEST, 2).with(Defect.NEEDLESS_WAITING));
 
-        String story = Reduction.explain(term, term.judge.findings().getFirst());
+        String story = TermShrinker.explain(term, term.judge.findings().getFirst());
 
         assertThat(story.lines().findFirst().orElseThrow().split(", ")).hasSizeLessThanOrEqualTo(2);
         assertThat(story).contains("WaitlistJoined", "BROKEN: promise 5", "bin/simulate --term --seed 1");

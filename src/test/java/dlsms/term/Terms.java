@@ -1,7 +1,7 @@
 package dlsms.term;
 
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.term.judge.Finding;
 import java.time.Duration;
 import java.util.Iterator;
@@ -20,17 +20,17 @@ final class Terms {
     private final Summary summary = new Summary();
     private final AtomicLong nextSeed = new AtomicLong(1);
     private long lastSeed = 1;
-    private Optional<Duration> lasting = Optional.empty();
+    private Optional<Duration> duration = Optional.empty();
     private int days = TermSpec.WHOLE_TERM_DAYS;
     private Level level = Level.NEWEST;
     private int threads = Runtime.getRuntime().availableProcessors();
-    private String explained = "";
-    private Optional<Failure> earliest = Optional.empty();
+    private String explainFilter = "";
+    private Optional<Failure> earliestFailure = Optional.empty();
 
     private record Failure(SimulatedTerm term, Finding finding) {
 
         Duration delay() {
-            return Duration.between(term.layout.begin, finding.time());
+            return Duration.between(term.layout.start, finding.time());
         }
     }
 
@@ -38,7 +38,7 @@ final class Terms {
     public static void main(String[] arguments) throws InterruptedException {
         var terms = new Terms();
         try {
-            terms.read(List.of(arguments));
+            terms.parseArguments(List.of(arguments));
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage() + "\n" + USAGE);
             System.exit(2);
@@ -46,7 +46,7 @@ final class Terms {
         System.exit(terms.run() ? 0 : 1);
     }
 
-    private void read(List<String> arguments) {
+    private void parseArguments(List<String> arguments) {
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             String option = rest.next();
             if (!rest.hasNext()) {
@@ -59,21 +59,21 @@ final class Terms {
                     nextSeed.set(Long.parseLong(bounds[0]));
                     lastSeed = Long.parseLong(bounds[bounds.length - 1]);
                 }
-                case "--minutes" -> lasting = Optional.of(Duration.ofSeconds((long) (Double.parseDouble(value) * 60)));
+                case "--minutes" -> duration = Optional.of(Duration.ofSeconds((long) (Double.parseDouble(value) * 60)));
                 case "--days" -> days = Integer.parseInt(value);
                 case "--level" ->
                     level = Level.of(Integer.parseInt(value))
                             .filter(known -> known.has(Behaviour.DAILY_DRAWS))
                             .orElseThrow(() -> new IllegalArgumentException("a term needs a level from 3 on"));
                 case "--threads" -> threads = Integer.parseInt(value);
-                case "--explain" -> explained = value;
+                case "--explain" -> explainFilter = value;
                 default -> throw new IllegalArgumentException("unknown option: " + option);
             }
         }
         if (threads < 1 || days < 1 || lastSeed < nextSeed.get()) {
             throw new IllegalArgumentException("threads and days must be positive, and seeds ascending");
         }
-        if (lasting.isPresent() && !arguments.contains("--seed")) {
+        if (duration.isPresent() && !arguments.contains("--seed")) {
             nextSeed.set(System.currentTimeMillis() / 1_000 * 100_000); // so that each long run covers new seeds
         }
     }
@@ -88,30 +88,34 @@ final class Terms {
             thread.join();
         }
         System.out.println(summary.text());
-        earliest.ifPresent(failure -> System.out.println(Reduction.explain(failure.term(), failure.finding())));
-        return summary.hasHeld();
+        earliestFailure.ifPresent(
+                failure -> System.out.println(TermShrinker.explain(failure.term(), failure.finding())));
+        return summary.hasPassed();
     }
 
     private void runSeeds(long began) {
         for (long seed = nextSeed.getAndIncrement();
-                lasting.isPresent() ? System.nanoTime() - began < lasting.get().toNanos() : seed <= lastSeed;
+                duration.isPresent()
+                        ? System.nanoTime() - began < duration.get().toNanos()
+                        : seed <= lastSeed;
                 seed = nextSeed.getAndIncrement()) {
-            summary.run(TermSpec.of(seed, level, days)).ifPresent(this::note);
+            summary.run(TermSpec.of(seed, level, days)).ifPresent(this::recordFindings);
         }
     }
 
     /** Keeps the finding that needs the fewest days, because it is the quickest to reduce. */
-    private synchronized void note(SimulatedTerm term) {
-        if (lasting.isPresent()) {
+    private synchronized void recordFindings(SimulatedTerm term) {
+        if (duration.isPresent()) {
             term.judge
                     .findings()
                     .forEach(finding -> System.err.println("seed " + term.spec.seed() + ": " + finding.kind()));
         }
         term.judge.findings().stream()
-                .filter(finding -> finding.kind().contains(explained))
+                .filter(finding -> finding.kind().contains(explainFilter))
                 .findFirst()
                 .map(finding -> new Failure(term, finding))
-                .filter(next -> earliest.stream().allMatch(known -> next.delay().compareTo(known.delay()) < 0))
-                .ifPresent(next -> earliest = Optional.of(next));
+                .filter(next ->
+                        earliestFailure.stream().allMatch(known -> next.delay().compareTo(known.delay()) < 0))
+                .ifPresent(next -> earliestFailure = Optional.of(next));
     }
 }

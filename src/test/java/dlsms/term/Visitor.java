@@ -9,10 +9,10 @@ record Visitor(Person person, Building building) implements Participant {
     }
 
     @Override
-    public void act(Dice dice) {
-        if (building.branchOf(person.id()).isPresent() && dice.percent(5)) {
+    public void act(SeededRandom dice) {
+        if (building.branchOf(person.id()).isPresent() && dice.chance(5)) {
             building.leave(person.id(), dice);
-        } else if (dice.percent(1.5)) {
+        } else if (dice.chance(1.5)) {
             building.enter(person.id(), person.branch(), dice);
         }
     }

@@ -33,8 +33,8 @@ class CheckScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "src/main/java/dlsms/core/rules/SeatRules.java, arch core/rules release",
-        "src/test/java/dlsms/sim/Scene.java, arch release sim",
+        "src/main/java/dlsms/core/rules/LibraryRules.java, arch core/rules release",
+        "src/test/java/dlsms/sim/ControlledCluster.java, arch release sim",
         "src/main/resources/dlsms/pages/app.js, arch pages release",
         "nginx.conf, arch front release",
         "docs/api/api.md, arch release",

@@ -2,12 +2,12 @@ package dlsms.core.codec;
 
 import dlsms.core.lot.PublicNumber;
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Application;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.StoredAllocation;
 import dlsms.wire.command.StoredApplication;
 import dlsms.wire.command.StoredTerms;
@@ -58,14 +58,14 @@ final class AllocationCodec {
 
     static Allocation decode(StoredAllocation stored) {
         var draw = new DrawProgress(
-                given(stored.hasFreeze(), stored.getFreeze())
+                optionalIf(stored.hasFreeze(), stored.getFreeze())
                         .map(freeze -> new DrawProgress.Freeze(time(freeze), freeze.getText(), stored.getTickets())),
                 stored.getEntriesList().stream()
                         .map(entry ->
                                 new DrawProgress.Entry(new UserId(entry.getUserId()), entry.getText(), time(entry)))
                         .toList(),
                 stored.getMismatches(),
-                given(stored.hasDrawn(), stored.getDrawn())
+                optionalIf(stored.hasDrawn(), stored.getDrawn())
                         .map(drawn -> new DrawProgress.Drawn(drawn.getText(), time(drawn))),
                 stored.getRounds());
         return new Allocation(
@@ -75,13 +75,13 @@ final class AllocationCodec {
                 Micros.toInstant(stored.getAnnounced()),
                 draw,
                 stored.getChangesList().stream().map(AllocationCodec::decode).toList(),
-                given(stored.hasCancelled(), stored.getCancelled())
+                optionalIf(stored.hasCancelled(), stored.getCancelled())
                         .map(each -> new Allocation.Cancellation(time(each), each.getText())),
                 stored.getArchived());
     }
 
-    private static <T> Optional<T> given(boolean isGiven, T value) {
-        return isGiven ? Optional.of(value) : Optional.empty();
+    private static <T> Optional<T> optionalIf(boolean isPresent, T value) {
+        return isPresent ? Optional.of(value) : Optional.empty();
     }
 
     private static Instant time(StoredAllocation.Dated dated) {
@@ -90,7 +90,7 @@ final class AllocationCodec {
 
     private static Allocation.PlaceChange decode(StoredAllocation.Change change) {
         return new Allocation.PlaceChange(
-                LoanCodec.constant(Allocation.PlaceChange.Kind.class, change.getKind()),
+                LoanCodec.parseEnum(Allocation.PlaceChange.Kind.class, change.getKind()),
                 change.getPlaceId(),
                 change.getAfterRound(),
                 Micros.toInstant(change.getTime()),
@@ -181,16 +181,16 @@ final class AllocationCodec {
                 stored.getAllocationId(),
                 new UserId(stored.getUserId()),
                 new Ticket(stored.getCode(), stored.getWeight(), stored.getWishesList(), stored.getAnyOther()),
-                LoanCodec.constant(Application.Status.class, stored.getStatus()),
+                LoanCodec.parseEnum(Application.Status.class, stored.getStatus()),
                 new Application.Award(
                         stored.getPlaceId(),
-                        ValueCodec.optional(stored.hasAnswerBy(), stored.getAnswerBy()),
+                        ValueCodec.optionalInstant(stored.hasAnswerBy(), stored.getAnswerBy()),
                         stored.getLoanId(),
                         stored.getKept()),
                 stored.getKeptAfterList(),
-                given(stored.hasLeaving(), stored.getLeaving())
+                optionalIf(stored.hasLeaving(), stored.getLeaving())
                         .map(leaving -> new Application.Leaving(
-                                LoanCodec.constant(Application.Why.class, leaving.getWhy()),
+                                LoanCodec.parseEnum(Application.Why.class, leaving.getWhy()),
                                 leaving.getAfterRound(),
                                 Micros.toInstant(leaving.getTime()),
                                 leaving.getReason())));

@@ -3,12 +3,12 @@ package dlsms.core.codec;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.SeatEvent.Changed;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent.Changed;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
 import dlsms.wire.command.AnyRecord;
 import dlsms.wire.command.Event;
 import dlsms.wire.command.RecordChange;
@@ -27,8 +27,8 @@ import java.util.Optional;
 public final class ChangeCodec {
 
     private static final Map<Cause, FieldDescriptor> LEVEL_ZERO_FIELDS = new EnumMap<>(Cause.class);
-    private static final Map<FieldDescriptor, Cause> CAUSES = new HashMap<>();
-    private static final OneofDescriptor KIND =
+    private static final Map<FieldDescriptor, Cause> CAUSES_BY_FIELD = new HashMap<>();
+    private static final OneofDescriptor KIND_ONEOF =
             Event.getDescriptor().getOneofs().getFirst();
 
     static {
@@ -37,7 +37,7 @@ public final class ChangeCodec {
                             Event.getDescriptor().findFieldByName(cause.name().toLowerCase(Locale.ROOT)))
                     .ifPresent(field -> {
                         LEVEL_ZERO_FIELDS.put(cause, field);
-                        CAUSES.put(field, cause);
+                        CAUSES_BY_FIELD.put(field, cause);
                     });
         }
     }
@@ -51,18 +51,18 @@ public final class ChangeCodec {
             return;
         }
         var change = RecordChange.newBuilder().setCause(changed.cause().name());
-        changed.before().map(ChangeCodec::any).ifPresent(change::setBefore);
-        changed.after().map(ChangeCodec::any).ifPresent(change::setAfter);
+        changed.before().map(ChangeCodec::encodeAny).ifPresent(change::setBefore);
+        changed.after().map(ChangeCodec::encodeAny).ifPresent(change::setAfter);
         event.setChanged(change);
     }
 
     // Encodes a record without any password hash.
     private static Message encode(StateRecord record) {
-        return RecordCodec.encode(record instanceof User user ? user.withoutHash() : record);
+        return RecordCodec.encode(record instanceof User user ? user.withoutSecrets() : record);
     }
 
-    private static AnyRecord any(StateRecord record) {
-        return RecordCodec.encodeAny(record instanceof User user ? user.withoutHash() : record);
+    private static AnyRecord encodeAny(StateRecord record) {
+        return RecordCodec.encodeAny(record instanceof User user ? user.withoutSecrets() : record);
     }
 
     /** Returns the updated record from an event encoded by {@link #put}. */
@@ -70,7 +70,7 @@ public final class ChangeCodec {
         return switch (event.getKindCase()) {
             case WAITER_NOTIFIED -> event.getWaiterNotified().getEntry();
             case CHANGED -> only(event.getChanged().getAfter());
-            default -> (Message) event.getField(event.getOneofFieldDescriptor(KIND));
+            default -> (Message) event.getField(event.getOneofFieldDescriptor(KIND_ONEOF));
         };
     }
 
@@ -82,8 +82,8 @@ public final class ChangeCodec {
 
     static Changed decode(Event event) {
         if (!event.hasChanged()) {
-            FieldDescriptor field = event.getOneofFieldDescriptor(KIND);
-            return only(CAUSES.get(field), RecordCodec.decode((Message) event.getField(field)));
+            FieldDescriptor field = event.getOneofFieldDescriptor(KIND_ONEOF);
+            return only(CAUSES_BY_FIELD.get(field), RecordCodec.decode((Message) event.getField(field)));
         }
         RecordChange change = event.getChanged();
         return new Changed(
@@ -108,14 +108,14 @@ public final class ChangeCodec {
             case USER_REGISTERED, SEAT_ADDED, RESERVED, WAITLIST_JOINED -> Changed.added(cause, record);
             case WAITLIST_LEFT -> Changed.removed(cause, record);
             case CHECKED_IN, CANCELLED, NO_SHOW, COMPLETED ->
-                Changed.updated(cause, before(cause, (Reservation) record), record);
+                Changed.updated(cause, previousState(cause, (Reservation) record), record);
             default -> throw new IllegalArgumentException(cause + " does not say what there was before");
         };
     }
 
-    private static Reservation before(Cause cause, Reservation after) {
+    private static Reservation previousState(Cause cause, Reservation after) {
         return switch (cause) {
-            case CHECKED_IN -> after.confirmed();
+            case CHECKED_IN -> after.asConfirmed();
             case COMPLETED -> after.with(Status.CHECKED_IN);
             default -> after.with(after.checkedIn().isPresent() ? Status.CHECKED_IN : Status.CONFIRMED);
         };

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 /** Encodes and decodes the requests in the log. Thread-safe. */
 public final class CommandCodec {
 
-    private static final Parser<Command> WITHOUT_UNKNOWN = DiscardUnknownFieldsParser.wrap(Command.parser());
+    private static final Parser<Command> KNOWN_FIELDS_PARSER = DiscardUnknownFieldsParser.wrap(Command.parser());
 
     private CommandCodec() {}
 
@@ -51,9 +51,9 @@ public final class CommandCodec {
      * Returns whether this release knows the command and all its fields. Unknown fields are detected by comparing the
      * encoded size with and without them.
      */
-    public static boolean knows(byte[] command) {
+    public static boolean supports(byte[] command) {
         try {
-            Command known = WITHOUT_UNKNOWN.parseFrom(command);
+            Command known = KNOWN_FIELDS_PARSER.parseFrom(command);
             return known.getBodyCase() != Command.BodyCase.BODY_NOT_SET && known.getSerializedSize() == command.length;
         } catch (InvalidProtocolBufferException e) {
             return false;
@@ -65,16 +65,16 @@ public final class CommandCodec {
         return switch (entry.kind()) {
             case NOOP -> "noop";
             case MEMBERS -> "members " + Membership.decode(entry.command());
-            case COMMAND -> CommandTexts.describe(decode(entry.command()));
+            case COMMAND -> CommandDescriptions.describe(decode(entry.command()));
         };
     }
 
     public static String describe(Request request) {
-        return CommandTexts.describe(request);
+        return CommandDescriptions.describe(request);
     }
 
     /** Like {@link #describe(Request)}, but without anything that could identify a person other than by number. */
     public static String describeAnonymously(Request request) {
-        return CommandTexts.describeAnonymously(request);
+        return CommandDescriptions.describeAnonymously(request);
     }
 }

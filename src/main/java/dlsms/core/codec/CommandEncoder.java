@@ -1,26 +1,26 @@
 package dlsms.core.codec;
 
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.LendingCommand;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LendingCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.wire.command.Cancel;
 import dlsms.wire.command.CheckIn;
 import dlsms.wire.command.Command;
@@ -46,83 +46,83 @@ final class CommandEncoder {
 
     private CommandEncoder() {}
 
-    static void put(Command.Builder target, SeatCommand command) {
+    static void put(Command.Builder target, LibraryCommand command) {
         switch (command) {
-            case SeatCommand.InitializeCluster(Cluster cluster) -> target.setFound(ValueCodec.encodeFound(cluster));
-            case SeatCommand.Register register -> target.setRegister(UserCodec.encode(register));
-            case SeatCommand.AddSeat addSeat -> target.setAddSeat(SeatCodec.encode(addSeat));
-            case SeatCommand.Reserve reserve -> target.setReserve(ReservationCodec.encode(reserve));
-            case SeatCommand.CheckIn(ReservationId id, Optional<Proof> proof) ->
+            case LibraryCommand.InitializeCluster(Cluster cluster) -> target.setFound(ValueCodec.encodeFound(cluster));
+            case LibraryCommand.Register register -> target.setRegister(UserCodec.encode(register));
+            case LibraryCommand.AddSeat addSeat -> target.setAddSeat(SeatCodec.encode(addSeat));
+            case LibraryCommand.Reserve reserve -> target.setReserve(ReservationCodec.encode(reserve));
+            case LibraryCommand.CheckIn(ReservationId id, Optional<Proof> proof) ->
                 target.setCheckIn(
                         CheckIn.newBuilder().setReservationId(id.value()).setProof(PresenceCodec.encode(proof)));
-            case SeatCommand.Cancel(ReservationId id) ->
+            case LibraryCommand.Cancel(ReservationId id) ->
                 target.setCancel(Cancel.newBuilder().setReservationId(id.value()));
-            case SeatCommand.JoinWaitlist join -> target.setJoinWaitlist(WaitlistCodec.encode(join));
-            case SeatCommand.LeaveWaitlist(WaitlistId id) ->
+            case LibraryCommand.JoinWaitlist join -> target.setJoinWaitlist(WaitlistCodec.encode(join));
+            case LibraryCommand.LeaveWaitlist(WaitlistId id) ->
                 target.setLeaveWaitlist(LeaveWaitlist.newBuilder().setWaitlistId(id.value()));
-            case SeatCommand.Notify(SeatId seat, String message) ->
+            case LibraryCommand.Notify(SeatId seat, String message) ->
                 target.setNotify(Notify.newBuilder().setSeatId(seat.value()).setMessage(message));
-            case SeatCommand.Operation(String text, String sourceId) ->
+            case LibraryCommand.Operation(String text, String sourceId) ->
                 target.setOperation(Operation.newBuilder().setText(text).setSourceId(sourceId));
-            case SeatCommand.Tick() -> target.setTick(Tick.getDefaultInstance());
-            case SeatCommand.SetRetention(int days) ->
+            case LibraryCommand.Tick() -> target.setTick(Tick.getDefaultInstance());
+            case LibraryCommand.SetRetention(int days) ->
                 target.setSetRetention(SetRetention.newBuilder().setDays(days));
-            case SeatCommand.DropHistory() -> target.setDropHistory(DropHistory.getDefaultInstance());
-            case SeatCommand.RaiseLevel(Level level, long asOf) ->
+            case LibraryCommand.DropHistory() -> target.setDropHistory(DropHistory.getDefaultInstance());
+            case LibraryCommand.RaiseLevel(Level level, long asOf) ->
                 target.setRaiseLevel(
                         RaiseLevel.newBuilder().setLevel(level.number()).setAsOf(asOf));
-            case SeatCommand.ChangeEnd change -> target.setChangeEnd(ReservationCodec.encode(change));
-            case SeatCommand.EndSeatReport end -> target.setEndSeatReport(SeatCodec.encode(end));
-            case SeatCommand.ReportProblem report -> target.setReportProblem(ReservationCodec.encode(report));
-            case SeatCommand.Undo undo -> target.setUndo(ReservationCodec.encode(undo));
-            case SeatCommand.Move move -> target.setMove(ReservationCodec.encode(move));
-            case SeatCommand.ReserveSeveral several -> target.setReserveSeveral(ReservationCodec.encode(several));
-            case SeatCommand.SetTimeBack(Instant now) ->
+            case LibraryCommand.ChangeEnd change -> target.setChangeEnd(ReservationCodec.encode(change));
+            case LibraryCommand.EndSeatReport end -> target.setEndSeatReport(SeatCodec.encode(end));
+            case LibraryCommand.ReportProblem report -> target.setReportProblem(ReservationCodec.encode(report));
+            case LibraryCommand.Undo undo -> target.setUndo(ReservationCodec.encode(undo));
+            case LibraryCommand.Move move -> target.setMove(ReservationCodec.encode(move));
+            case LibraryCommand.ReserveSeveral several -> target.setReserveSeveral(ReservationCodec.encode(several));
+            case LibraryCommand.SetTimeBack(Instant now) ->
                 target.setSetTimeBack(SetTimeBack.newBuilder().setNow(Micros.of(now)));
-            case SeatCommand.SitDown sitDown -> target.setSitDown(ReservationCodec.encode(sitDown));
-            case SeatCommand.StepAway(ReservationId id) ->
+            case LibraryCommand.SitDown sitDown -> target.setSitDown(ReservationCodec.encode(sitDown));
+            case LibraryCommand.StepAway(ReservationId id) ->
                 target.setStepAway(StepAway.newBuilder().setReservationId(id.value()));
-            case SeatCommand.End(ReservationId id) ->
+            case LibraryCommand.End(ReservationId id) ->
                 target.setEnd(End.newBuilder().setReservationId(id.value()));
-            case SeatCommand.ChangeSeat change -> target.setChangeSeat(SeatCodec.encode(change));
-            case SeatCommand.ImportSeats seats -> target.setImportSeats(SeatCodec.encode(seats));
-            case SeatCommand.EraseUser(UserId user) ->
+            case LibraryCommand.ChangeSeat change -> target.setChangeSeat(SeatCodec.encode(change));
+            case LibraryCommand.ImportSeats seats -> target.setImportSeats(SeatCodec.encode(seats));
+            case LibraryCommand.EraseUser(UserId user) ->
                 target.setEraseUser(EraseUser.newBuilder().setUserId(user.value()));
-            case SeatCommand.LinkPerson link -> target.setLinkPerson(UserCodec.encode(link));
+            case LibraryCommand.LinkPerson link -> target.setLinkPerson(UserCodec.encode(link));
             case MessagingCommand.QueueMessages queue -> target.setQueueMessages(MessageCodec.encode(queue));
             case MessagingCommand.SettleMessages settle -> target.setSettleMessages(MessageCodec.encode(settle));
             case MessagingCommand.SetWebhook(Webhook webhook) -> target.setSetWebhook(MessageCodec.encode(webhook));
             case MessagingCommand.RemoveWebhook(String name) ->
                 target.setRemoveWebhook(RemoveWebhook.newBuilder().setName(name));
-            case NamesCommand names -> NamesCodec.put(target, names);
-            case SeatCommand.ChooseMessages choose -> target.setChooseMessages(UserCodec.encode(choose));
-            case SeatCommand.MarkAddress mark -> target.setMarkAddress(UserCodec.encode(mark));
-            case SeatCommand.Subscribe subscribe -> target.setSubscribe(SubscriptionCodec.encode(subscribe));
+            case NameRetentionCommand names -> NameRetentionCodec.put(target, names);
+            case LibraryCommand.ChooseMessages choose -> target.setChooseMessages(UserCodec.encode(choose));
+            case LibraryCommand.MarkAddress mark -> target.setMarkAddress(UserCodec.encode(mark));
+            case LibraryCommand.Subscribe subscribe -> target.setSubscribe(SubscriptionCodec.encode(subscribe));
             case PresenceCommand presence -> PresenceCodec.put(target, presence);
             case PartyCommand party -> PartyCodec.put(target, party);
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
             case PrivacyCommand privacy -> UserCodec.put(target, privacy);
             case CredentialCommand credential -> CredentialCodec.put(target, credential);
-            case AccountCommand accounts -> AccountEndCodec.put(target, accounts);
-            case SeatCommand.ReserveAny any -> target.setReserveAny(WishCodec.encode(any));
-            case DrawCommand draw -> WishCodec.put(target, draw);
-            case LendingCommand lending -> target.setLending(LendingCodec.encode(lending));
-            case SeatCommand.SignOut(UserId user) ->
+            case AccountCommand accounts -> AccountExpiryCodec.put(target, accounts);
+            case LibraryCommand.ReserveAny any -> target.setReserveAny(SeatCriteriaCodec.encode(any));
+            case DrawCommand draw -> SeatCriteriaCodec.put(target, draw);
+            case LendingCommand lending -> target.setLending(LendingCommandCodec.encode(lending));
+            case LibraryCommand.SignOut(UserId user) ->
                 target.setSignOut(SignOut.newBuilder().setUserId(user.value()));
-            case SeatCommand.SetCode code -> target.setSetCode(UserCodec.encode(code));
-            case SeatCommand.ImportUsers users -> target.setImportUsers(UserCodec.encode(users));
-            case SeatCommand.SetPassword(UserId user, String hash, String proof) ->
+            case LibraryCommand.SetCode code -> target.setSetCode(UserCodec.encode(code));
+            case LibraryCommand.ImportUsers users -> target.setImportUsers(UserCodec.encode(users));
+            case LibraryCommand.SetPassword(UserId user, String hash, String proof) ->
                 target.setSetPassword(SetPassword.newBuilder()
                         .setUserId(user.value())
                         .setPasswordHash(hash)
                         .setProof(proof));
-            case SeatCommand.SetTexts set -> target.setSetTexts(OwnTextCodec.encode(set));
-            case SeatCommand.SetPicture set -> target.setSetPicture(PictureCodec.encode(set));
-            case SeatCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
-            case SeatCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));
-            case SeatCommand.ChangeUser change -> target.setChangeUser(UserCodec.encode(change));
-            case SeatCommand.SetOpeningHours hours -> target.setSetOpeningHours(HoursCodec.encode(hours));
-            case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> target.setRenewTimeZone(HoursCodec.encode(zone));
+            case LibraryCommand.SetTexts set -> target.setSetTexts(CustomTextCodec.encode(set));
+            case LibraryCommand.SetPicture set -> target.setSetPicture(PictureCodec.encode(set));
+            case LibraryCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
+            case LibraryCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));
+            case LibraryCommand.ChangeUser change -> target.setChangeUser(UserCodec.encode(change));
+            case LibraryCommand.SetOpeningHours hours -> target.setSetOpeningHours(HoursCodec.encode(hours));
+            case LibraryCommand.RenewTimeZone(ZoneOffsets zone) -> target.setRenewTimeZone(HoursCodec.encode(zone));
         }
     }
 }

@@ -2,18 +2,18 @@ package dlsms.core.codec;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.LendingCommand;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LendingCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.PrivacyCommand;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.Found;
 import dlsms.wire.command.SetTimeBack;
@@ -38,33 +38,38 @@ public final class CommandIdentity {
     }
 
     /** Returns whether the node adds something to the command that may differ between retries. */
-    private static boolean variesBetweenAttempts(SeatCommand command) {
+    private static boolean variesBetweenAttempts(LibraryCommand command) {
         return switch (command) {
-            case SeatCommand.Register _, SeatCommand.SetPassword _, SeatCommand.InitializeCluster _ -> true;
+            case LibraryCommand.Register _, LibraryCommand.SetPassword _, LibraryCommand.InitializeCluster _ -> true;
             case PresenceCommand.Arrive _, PresenceCommand.PassGate _ -> true;
-            case SeatCommand.SetTimeBack _ -> true; // each attempt carries the current time
+            case LibraryCommand.SetTimeBack _ -> true; // each attempt carries the current time
             case AllocationCommand.Apply _ -> true; // each attempt has a new random code
-            case SeatCommand.Reserve reserve -> reserve.late(); // only set from level 2 on
+            case LibraryCommand.Reserve reserve -> reserve.late(); // only set from level 2 on
             // A phone may change its network, and so its proof of presence, between retries.
-            case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
-            case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
-            case SeatCommand.ReportProblem report -> report.proof().isPresent();
-            case SeatCommand.Undo undo -> undo.proof().isPresent();
-            case SeatCommand.Move move -> move.proof().isPresent();
+            case LibraryCommand.CheckIn checkIn -> checkIn.proof().isPresent();
+            case LibraryCommand.SitDown sitDown -> sitDown.proof().isPresent();
+            case LibraryCommand.ReportProblem report -> report.proof().isPresent();
+            case LibraryCommand.Undo undo -> undo.proof().isPresent();
+            case LibraryCommand.Move move -> move.proof().isPresent();
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
-            case SeatCommand.ReserveAny _, DrawCommand _, CredentialCommand _ -> false;
-            case SeatCommand.ReserveSeveral _, SeatCommand.ChangeEnd _, SeatCommand.StepAway _ -> false;
-            case SeatCommand.End _, SeatCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
-            case SeatCommand.JoinWaitlist _, SeatCommand.LeaveWaitlist _, SeatCommand.Notify _ -> false;
-            case SeatCommand.AddSeat _, SeatCommand.ChangeSeat _, SeatCommand.ImportSeats _ -> false;
-            case SeatCommand.SetTexts _, SeatCommand.SetPicture _, SeatCommand.EndSeatReport _ -> false;
-            case SeatCommand.ChangePlace _, SeatCommand.SetBookingRules _, SeatCommand.SetOpeningHours _ -> false;
-            case SeatCommand.ChangeUser _, SeatCommand.LinkPerson _, SeatCommand.ImportUsers _ -> false;
-            case SeatCommand.SetCode _, SeatCommand.SignOut _, SeatCommand.EraseUser _, AccountCommand _ -> false;
-            case SeatCommand.Tick _, SeatCommand.RenewTimeZone _, SeatCommand.RaiseLevel _ -> false;
-            case SeatCommand.Operation _, SeatCommand.SetRetention _, SeatCommand.DropHistory _ -> false;
+            case LibraryCommand.ReserveAny _, DrawCommand _, CredentialCommand _ -> false;
+            case LibraryCommand.ReserveSeveral _, LibraryCommand.ChangeEnd _, LibraryCommand.StepAway _ -> false;
+            case LibraryCommand.End _, LibraryCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
+            case LibraryCommand.JoinWaitlist _, LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _ -> false;
+            case LibraryCommand.AddSeat _, LibraryCommand.ChangeSeat _, LibraryCommand.ImportSeats _ -> false;
+            case LibraryCommand.SetTexts _, LibraryCommand.SetPicture _, LibraryCommand.EndSeatReport _ -> false;
+            case LibraryCommand.ChangePlace _, LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _ ->
+                false;
+            case LibraryCommand.ChangeUser _, LibraryCommand.LinkPerson _, LibraryCommand.ImportUsers _ -> false;
+            case LibraryCommand.SetCode _, LibraryCommand.SignOut _, LibraryCommand.EraseUser _, AccountCommand _ ->
+                false;
+            case LibraryCommand.Tick _, LibraryCommand.RenewTimeZone _, LibraryCommand.RaiseLevel _ -> false;
+            case LibraryCommand.Operation _, LibraryCommand.SetRetention _, LibraryCommand.DropHistory _ -> false;
             case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _, PrivacyCommand _ -> false;
-            case SeatCommand.OwnMessages _, MessagingCommand _, NamesCommand _, LendingCommand _ -> false;
+            case LibraryCommand.MessageSettingsCommand _,
+                    MessagingCommand _,
+                    NameRetentionCommand _,
+                    LendingCommand _ -> false;
         };
     }
 
@@ -87,7 +92,7 @@ public final class CommandIdentity {
         return field == Command.REQUEST_ID_FIELD_NUMBER || field == Command.ACTOR_FIELD_NUMBER;
     }
 
-    private static byte[] withoutVaryingParts(SeatCommand command) {
+    private static byte[] withoutVaryingParts(LibraryCommand command) {
         var target = Command.newBuilder();
         CommandEncoder.put(target, command);
         if (target.hasRegister()) {

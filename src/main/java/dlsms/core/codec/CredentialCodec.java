@@ -1,12 +1,12 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.AccountSecurity;
-import dlsms.core.seat.IssuedKey;
-import dlsms.core.seat.RevokedSessions;
-import dlsms.core.seat.SecondFactor;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.IssuedKey;
+import dlsms.core.model.RevokedSessions;
+import dlsms.core.model.SecondFactor;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.EndSession;
 import dlsms.wire.command.IssueKey;
@@ -19,24 +19,24 @@ final class CredentialCodec {
     private CredentialCodec() {}
 
     static dlsms.wire.command.AccountSecurity encode(AccountSecurity security) {
-        RevokedSessions revoked = security.revoked();
+        RevokedSessions revoked = security.revokedSessions();
         var record = dlsms.wire.command.AccountSecurity.newBuilder()
                 .setAllRevokedUntil(Micros.of(revoked.allUntil()))
                 .setUniversityRevokedUntil(Micros.of(revoked.universityUntil()))
-                .setStayingRevokedUntil(Micros.of(revoked.stayingUntil()))
-                .setRightsUntil(Micros.of(revoked.rightsUntil()))
+                .setStayingRevokedUntil(Micros.of(revoked.persistentUntil()))
+                .setRightsUntil(Micros.of(revoked.rightsLostAt()))
                 .setKnownToAdministrator(security.knownToAdministrator())
                 .setRenamedByAdministrator(security.renamedByAdministrator());
         revoked.sessions()
                 .forEach(each -> record.addRevokedSessions(EndSession.newBuilder()
                         .setSignIn(Micros.of(each.signIn()))
-                        .setUntil(Micros.of(each.until()))));
+                        .setUntil(Micros.of(each.expiresAt()))));
         security.keys()
                 .forEach(key -> record.addKeysBuilder()
                         .setKind(key.kind())
                         .setIssuerId(key.issuer().value())
                         .setCreated(Micros.of(key.created()))
-                        .setUntil(Micros.of(key.until())));
+                        .setUntil(Micros.of(key.expiresAt())));
         security.secondFactor()
                 .ifPresent(factor -> record.getSecondFactorBuilder()
                         .setSeed(factor.seed())

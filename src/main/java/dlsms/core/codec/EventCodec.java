@@ -1,14 +1,14 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.NamesEvent;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetentionEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.SeatId;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.ClusterRecord;
 import dlsms.wire.command.Event;
@@ -31,7 +31,7 @@ public final class EventCodec {
     private EventCodec() {}
 
     /** Encodes the events of one log entry. */
-    public static EventsRecord encode(LogPosition position, long stampMicros, Actor actor, List<SeatEvent> events) {
+    public static EventsRecord encode(LogPosition position, long stampMicros, Actor actor, List<LibraryEvent> events) {
         var record = EventsRecord.newBuilder()
                 .setIndex(position.index())
                 .setTerm(position.term())
@@ -41,35 +41,35 @@ public final class EventCodec {
         return record.build();
     }
 
-    private static Event encode(SeatEvent event) {
+    private static Event encode(LibraryEvent event) {
         var kind = Event.newBuilder();
         switch (event) {
-            case SeatEvent.ClusterInitialized(Cluster cluster) ->
+            case LibraryEvent.ClusterInitialized(Cluster cluster) ->
                 kind.setFounded(ClusterRecord.newBuilder().setClusterId(cluster.id()));
-            case SeatEvent.Changed changed -> ChangeCodec.put(kind, changed);
-            case SeatEvent.WaiterNotified notified ->
+            case LibraryEvent.Changed changed -> ChangeCodec.put(kind, changed);
+            case LibraryEvent.WaiterNotified notified ->
                 kind.setWaiterNotified(WaiterNotified.newBuilder()
                         .setEntry(WaitlistCodec.encode(notified.entry()))
                         .setSeatId(notified.seat().value())
                         .setMessage(notified.message()));
-            case SeatEvent.RetentionSet(int before, int days) ->
+            case LibraryEvent.RetentionSet(int before, int days) ->
                 kind.setRetentionSet(
                         RetentionSet.newBuilder().setDaysBefore(before).setDays(days));
-            case SeatEvent.HistoryDropped(List<Reservation> dropped, int next) ->
+            case LibraryEvent.HistoryDropped(List<Reservation> dropped, int next) ->
                 kind.setHistoryDropped(HistoryDropped.newBuilder()
                         .addAllReservationIds(
                                 dropped.stream().map(Reservation::number).toList())
                         .setNext(next));
-            case SeatEvent.TimeSetBack(Instant before, Instant now) ->
+            case LibraryEvent.TimeSetBack(Instant before, Instant now) ->
                 kind.setTimeSetBack(
                         TimeSetBack.newBuilder().setBefore(Micros.of(before)).setNow(Micros.of(now)));
-            case SeatEvent.LevelRaised(Level before, Level level) ->
+            case LibraryEvent.LevelRaised(Level before, Level level) ->
                 kind.setLevelRaised(
                         LevelRaised.newBuilder().setBefore(before.number()).setLevel(level.number()));
-            case NamesEvent names -> NamesCodec.put(kind, names);
-            case SeatEvent.MessagesChanged changed ->
+            case NameRetentionEvent names -> NameRetentionCodec.put(kind, names);
+            case LibraryEvent.MessagesChanged changed ->
                 throw new IllegalArgumentException("the outbox has no changes of messages");
-            case SeatEvent.OperationExecuted(String text, String sourceId) ->
+            case LibraryEvent.OperationExecuted(String text, String sourceId) ->
                 kind.setOperationExecuted(Operation.newBuilder().setText(text).setSourceId(sourceId));
         }
         return kind.build();
@@ -89,38 +89,38 @@ public final class EventCodec {
                 record.getEventsList().stream().map(EventCodec::decode).toList());
     }
 
-    private static SeatEvent decode(Event event) {
+    private static LibraryEvent decode(Event event) {
         return switch (event.getKindCase()) {
-            case FOUNDED -> new SeatEvent.ClusterInitialized(ValueCodec.decode(event.getFounded()));
+            case FOUNDED -> new LibraryEvent.ClusterInitialized(ValueCodec.decode(event.getFounded()));
             case WAITER_NOTIFIED -> decode(event.getWaiterNotified());
             case RETENTION_SET ->
-                new SeatEvent.RetentionSet(
+                new LibraryEvent.RetentionSet(
                         event.getRetentionSet().getDaysBefore(),
                         event.getRetentionSet().getDays());
             case HISTORY_DROPPED ->
-                new SeatEvent.HistoryDropped(
+                new LibraryEvent.HistoryDropped(
                         List.of(), event.getHistoryDropped().getNext());
             case LEVEL_RAISED ->
-                new SeatEvent.LevelRaised(
-                        Levels.decode(event.getLevelRaised().getBefore()),
-                        Levels.decode(event.getLevelRaised().getLevel()));
+                new LibraryEvent.LevelRaised(
+                        LevelCodec.decode(event.getLevelRaised().getBefore()),
+                        LevelCodec.decode(event.getLevelRaised().getLevel()));
             case TIME_SET_BACK ->
-                new SeatEvent.TimeSetBack(
+                new LibraryEvent.TimeSetBack(
                         Micros.toInstant(event.getTimeSetBack().getBefore()),
                         Micros.toInstant(event.getTimeSetBack().getNow()));
             case OPERATION_EXECUTED ->
-                new SeatEvent.OperationExecuted(
+                new LibraryEvent.OperationExecuted(
                         event.getOperationExecuted().getText(),
                         event.getOperationExecuted().getSourceId());
-            case NAMES_KEPT, NAMES_DROPPED -> NamesCodec.decode(event);
+            case NAMES_KEPT, NAMES_DROPPED -> NameRetentionCodec.decode(event);
             case KIND_NOT_SET -> throw new CorruptDataException("an event in the outbox is of no known kind");
             default -> ChangeCodec.decode(event);
         };
     }
 
-    private static SeatEvent decode(WaiterNotified notified) {
+    private static LibraryEvent decode(WaiterNotified notified) {
         WaitlistEntry entry = WaitlistCodec.decode(notified.getEntry());
-        return SeatEvent.WaiterNotified.of(
-                entry.waiting(), entry, new SeatId(notified.getSeatId()), notified.getMessage());
+        return LibraryEvent.WaiterNotified.of(
+                entry.asWaiting(), entry, new SeatId(notified.getSeatId()), notified.getMessage());
     }
 }

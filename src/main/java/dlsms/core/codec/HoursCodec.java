@@ -4,10 +4,10 @@ import dlsms.core.hours.Hours;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Micros;
 import dlsms.wire.command.OffsetChange;
 import dlsms.wire.command.SetOpeningHours;
 import dlsms.wire.command.TimeZone;
@@ -102,13 +102,14 @@ final class HoursCodec {
                 .toList();
     }
 
-    static SetOpeningHours encode(SeatCommand.SetOpeningHours command) {
+    static SetOpeningHours encode(LibraryCommand.SetOpeningHours command) {
         var set = new OpeningHours(
                 0,
                 command.scope(),
-                command.usual().flatMap(SeatCommand.UsualHours::zone),
+                command.usual().flatMap(LibraryCommand.UsualHours::zone),
                 new Hours(
-                        command.usual().map(SeatCommand.UsualHours::week).orElseGet(TreeMap::new), command.special()));
+                        command.usual().map(LibraryCommand.UsualHours::week).orElseGet(TreeMap::new),
+                        command.special()));
         return SetOpeningHours.newBuilder()
                 .setHours(encode(set))
                 .setUsual(command.usual().isPresent())
@@ -118,14 +119,14 @@ final class HoursCodec {
                 .build();
     }
 
-    static SeatCommand decode(SetOpeningHours command) {
+    static LibraryCommand decode(SetOpeningHours command) {
         OpeningHours set = decode(command.getHours());
         var usualAgain = new TreeSet<LocalDate>();
         command.getUsualAgainList().forEach(day -> usualAgain.add(LocalDate.ofEpochDay(day)));
-        return new SeatCommand.SetOpeningHours(
+        return new LibraryCommand.SetOpeningHours(
                 set.scope(),
                 command.getUsual()
-                        ? Optional.of(new SeatCommand.UsualHours(
+                        ? Optional.of(new LibraryCommand.UsualHours(
                                 set.zone(), set.hours().week()))
                         : Optional.empty(),
                 set.hours().special(),

@@ -1,13 +1,13 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanKey;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.StoredDays;
 import dlsms.wire.command.StoredLoan;
 import dlsms.wire.command.StoredLoanPlace;
@@ -36,7 +36,7 @@ final class LoanCodec {
                 place.getBranch(),
                 place.getArea(),
                 place.getLabel(),
-                constant(LoanPlace.Kind.class, place.getKind()),
+                parseEnum(LoanPlace.Kind.class, place.getKind()),
                 SeatCodec.optionalSeat(place.getSeatId()),
                 place.getOutOfOrder());
     }
@@ -54,7 +54,7 @@ final class LoanCodec {
                 .setExtensionDays(term.extensionDays())
                 .setExtended(term.extended())
                 .setKey(encode(loan.key()))
-                .setToldOfEnd(loan.toldOfEnd());
+                .setToldOfEnd(loan.expiryNotified());
         term.ended().map(Micros::of).ifPresent(stored::setEnded);
         return stored.build();
     }
@@ -65,7 +65,7 @@ final class LoanCodec {
                 .setName(key.name())
                 .setIsCode(key.isCode())
                 .setSince(Micros.of(key.since()))
-                .addAllReminded(key.reminded().stream().map(Micros::of).toList());
+                .addAllReminded(key.reminders().stream().map(Micros::of).toList());
     }
 
     static Loan decode(StoredLoan loan) {
@@ -74,7 +74,7 @@ final class LoanCodec {
                 slot(loan.getStart(), loan.getEnd()),
                 loan.getExtensionDays(),
                 loan.getExtended(),
-                ValueCodec.optional(loan.hasEnded(), loan.getEnded()));
+                ValueCodec.optionalInstant(loan.hasEnded(), loan.getEnded()));
         return new Loan(
                 loan.getId(),
                 loan.getPlaceId(),
@@ -87,7 +87,7 @@ final class LoanCodec {
 
     private static LoanKey decode(StoredLoan.Key key) {
         return new LoanKey(
-                constant(LoanKey.State.class, key.getState()),
+                parseEnum(LoanKey.State.class, key.getState()),
                 key.getName(),
                 key.getIsCode(),
                 Micros.toInstant(key.getSince()),
@@ -110,7 +110,7 @@ final class LoanCodec {
     }
 
     /** @throws CorruptDataException if the type has no such constant */
-    static <E extends Enum<E>> E constant(Class<E> type, String name) {
+    static <E extends Enum<E>> E parseEnum(Class<E> type, String name) {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {

@@ -1,7 +1,7 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.command.ImportLoans;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.Lending;
 import java.util.Optional;
 

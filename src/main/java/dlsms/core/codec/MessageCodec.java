@@ -1,21 +1,21 @@
 package dlsms.core.codec;
 
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.LoanNews;
-import dlsms.core.seat.MessageProgress;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.UserSet;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.UserSet;
 import dlsms.wire.command.AffectedPeople;
 import dlsms.wire.command.AnnouncementRecord;
 import dlsms.wire.command.LoanNewsRecord;
@@ -53,7 +53,7 @@ public final class MessageCodec {
     public static QueuedMessage decode(MessageRecord message) {
         return new QueuedMessage(
                 message.getId(),
-                constant(MessageChannel.class, message.getChannel()),
+                parseEnum(MessageChannel.class, message.getChannel()),
                 message.getTarget(),
                 decode(message.getNotice()),
                 message.getAttempts(),
@@ -75,38 +75,40 @@ public final class MessageCodec {
         notice.replaces().map(ReservationId::value).ifPresent(record::setReplacesId);
         notice.until().map(Micros::of).ifPresent(record::setUntil);
         notice.since().map(Micros::of).ifPresent(record::setSince);
-        notice.wanted().map(ValueCodec::encode).ifPresent(record::setWanted);
+        notice.period().map(ValueCodec::encode).ifPresent(record::setWanted);
         notice.loan().map(MessageCodec::encode).ifPresent(record::setLoan);
         return record.build();
     }
 
-    private static LoanNewsRecord encode(LoanNews news) {
-        var record = LoanNewsRecord.newBuilder().setStep(news.step().name()).setPlace(news.place());
-        news.application().map(AllocationCodec::encode).ifPresent(record::setApplication);
-        news.loan().map(LoanCodec::encode).ifPresent(record::setLoan);
+    private static LoanNewsRecord encode(LoanUpdate update) {
+        var record = LoanNewsRecord.newBuilder().setStep(update.step().name()).setPlace(update.place());
+        update.application().map(AllocationCodec::encode).ifPresent(record::setApplication);
+        update.loan().map(LoanCodec::encode).ifPresent(record::setLoan);
         return record.build();
     }
 
-    private static LoanNews decode(LoanNewsRecord news) {
-        return new LoanNews(
-                constant(LoanNews.Step.class, news.getStep()),
-                news.hasApplication() ? Optional.of(AllocationCodec.decode(news.getApplication())) : Optional.empty(),
-                news.hasLoan() ? Optional.of(LoanCodec.decode(news.getLoan())) : Optional.empty(),
-                news.getPlace());
+    private static LoanUpdate decode(LoanNewsRecord update) {
+        return new LoanUpdate(
+                parseEnum(LoanUpdate.Step.class, update.getStep()),
+                update.hasApplication()
+                        ? Optional.of(AllocationCodec.decode(update.getApplication()))
+                        : Optional.empty(),
+                update.hasLoan() ? Optional.of(LoanCodec.decode(update.getLoan())) : Optional.empty(),
+                update.getPlace());
     }
 
     private static PersonalNotice decode(NoticeRecord notice) {
         return new PersonalNotice(
                 decode(notice.getId()),
                 new UserId(notice.getUserId()),
-                constant(PersonalNotice.Kind.class, notice.getKind()),
+                parseEnum(PersonalNotice.Kind.class, notice.getKind()),
                 Micros.toInstant(notice.getTime()),
                 notice.hasReservation()
                         ? Optional.of(ReservationCodec.decode(notice.getReservation()))
                         : Optional.empty(),
                 notice.getSeatId() == 0 ? Optional.empty() : Optional.of(new SeatId(notice.getSeatId())),
-                ValueCodec.optional(notice.hasUntil(), notice.getUntil()),
-                ValueCodec.optional(notice.hasSince(), notice.getSince()),
+                ValueCodec.optionalInstant(notice.hasUntil(), notice.getUntil()),
+                ValueCodec.optionalInstant(notice.hasSince(), notice.getSince()),
                 notice.getReason(),
                 notice.hasWanted() ? Optional.of(ValueCodec.decode(notice.getWanted())) : Optional.empty(),
                 notice.hasLoan() ? Optional.of(decode(notice.getLoan())) : Optional.empty(),
@@ -114,7 +116,7 @@ public final class MessageCodec {
                 Optional.of(notice.getReplacesId()).filter(id -> id != 0).map(ReservationId::new));
     }
 
-    private static <E extends Enum<E>> E constant(Class<E> type, String name) {
+    private static <E extends Enum<E>> E parseEnum(Class<E> type, String name) {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
@@ -135,8 +137,8 @@ public final class MessageCodec {
 
     public static MessageProgressRecord encode(MessageProgress progress) {
         return MessageProgressRecord.newBuilder()
-                .setReadTo(encode(progress.readTo()))
-                .setRemindedTo(Micros.of(progress.remindedTo()))
+                .setReadTo(encode(progress.lastProcessed()))
+                .setRemindedTo(Micros.of(progress.remindedUntil()))
                 .setSent(progress.sent())
                 .setDropped(progress.dropped())
                 .build();
@@ -159,7 +161,7 @@ public final class MessageCodec {
         return target.build();
     }
 
-    static SeatCommand decode(QueueMessages command) {
+    static LibraryCommand decode(QueueMessages command) {
         return new MessagingCommand.QueueMessages(
                 command.hasAfter() ? Optional.of(decode(command.getAfter())) : Optional.empty(),
                 command.hasProgress() ? Optional.of(decode(command.getProgress())) : Optional.empty(),
@@ -191,8 +193,8 @@ public final class MessageCodec {
                 .setLastIndex(announcement.lastIndex())
                 .setTime(Micros.of(announcement.time()))
                 .setReason(announcement.reason())
-                .setPeople(ByteString.copyFrom(announcement.people().bytes()))
-                .setTold(ByteString.copyFrom(announcement.told().bytes()))
+                .setPeople(ByteString.copyFrom(announcement.people().toByteArray()))
+                .setTold(ByteString.copyFrom(announcement.told().toByteArray()))
                 .build();
     }
 
@@ -238,7 +240,7 @@ public final class MessageCodec {
                 Micros.toInstant(webhook.getCreated()),
                 webhook.getProblem(),
                 webhook.getExtraKindsList().stream()
-                        .map(name -> constant(PersonalNotice.Kind.class, name))
+                        .map(name -> parseEnum(PersonalNotice.Kind.class, name))
                         .toList(),
                 webhook.getOwnActions(),
                 webhook.getToken());
@@ -254,7 +256,7 @@ public final class MessageCodec {
         return target.build();
     }
 
-    static SeatCommand decode(SettleMessages command) {
+    static LibraryCommand decode(SettleMessages command) {
         return new MessagingCommand.SettleMessages(
                 command.getSentList(),
                 command.getDroppedList(),

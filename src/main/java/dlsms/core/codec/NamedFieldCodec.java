@@ -3,13 +3,13 @@ package dlsms.core.codec;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
-import dlsms.core.seat.AccountFlag;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Profile;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.value.NamedField;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.value.NamedField;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,10 +21,10 @@ public final class NamedFieldCodec {
     private NamedFieldCodec() {}
 
     /** Writes an account's string fields and flags. */
-    public static void write(AccountStanding standing, Message.Builder message) {
-        standing.flags().forEach(flag -> message.setField(descriptor(message, flag), true));
+    public static void write(AccountDetails account, Message.Builder message) {
+        account.flags().forEach(flag -> message.setField(descriptor(message, flag), true));
         for (ProfileField field : ProfileField.values()) {
-            String text = standing.profile().get(field);
+            String text = account.profile().get(field);
             if (!text.isEmpty()) {
                 message.setField(descriptor(message, field), text);
             }
@@ -54,12 +54,12 @@ public final class NamedFieldCodec {
     }
 
     /** Returns the account flags present in the message. A stored record contains only the flags that are true. */
-    public static SortedMap<AccountFlag, Boolean> flags(Message message) {
+    public static SortedMap<AccountFlag, Boolean> readFlags(Message message) {
         return read(List.of(AccountFlag.values()), Boolean.class, message);
     }
 
     /** Returns the numeric seat attributes present in the message. */
-    public static SortedMap<SeatQuantity, Integer> quantities(Message message) {
+    public static SortedMap<SeatQuantity, Integer> readQuantities(Message message) {
         return read(List.of(SeatQuantity.values()), Integer.class, message);
     }
 

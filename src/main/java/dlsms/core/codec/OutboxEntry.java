@@ -1,7 +1,7 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.Actor;
+import dlsms.core.model.LibraryEvent;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
 import java.util.List;
@@ -9,10 +9,10 @@ import java.util.List;
 /**
  * The events of one committed log entry, without password hashes or the token secret.
  *
- * <p>{@link SeatEvent.HistoryDropped} lists no reservations here, so that deleted data isn't stored again. All
+ * <p>{@link LibraryEvent.HistoryDropped} lists no reservations here, so that deleted data isn't stored again. All
  * reservations before its {@code next} are gone.
  *
  * @param stamp the state's time at that entry, never earlier than the previous entry's
  * @param events the events in chronological order; never empty
  */
-public record OutboxEntry(LogPosition position, Instant stamp, Actor actor, List<SeatEvent> events) {}
+public record OutboxEntry(LogPosition position, Instant stamp, Actor actor, List<LibraryEvent> events) {}

@@ -1,13 +1,13 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Micros;
 import dlsms.wire.command.Answer;
 import dlsms.wire.command.Done;
 import dlsms.wire.command.Imported;
@@ -107,7 +107,7 @@ public final class OutcomeCodec {
     }
 
     private static Outcome decode(Rejection rejection) {
-        Refusal refusal = refusal(rejection.getReason());
+        Refusal refusal = parseRefusal(rejection.getReason());
         return new Outcome.Rejected(
                 refusal,
                 rejection.hasStatus() ? Optional.of(ReservationCodec.decode(rejection.getStatus())) : Optional.empty(),
@@ -115,7 +115,7 @@ public final class OutcomeCodec {
                 rejection.hasLimit()
                         ? Optional.of(new Refusal.Limit(limitName(rejection, refusal), rejection.getLimit()))
                         : Optional.empty(),
-                ValueCodec.optional(rejection.hasPossibleFrom(), rejection.getPossibleFrom()),
+                ValueCodec.optionalInstant(rejection.hasPossibleFrom(), rejection.getPossibleFrom()),
                 rejection.hasItem() ? Optional.of(rejection.getItem()) : Optional.empty(),
                 Optional.of(rejection.getSettingName())
                         .filter(name -> !name.isEmpty())
@@ -127,7 +127,7 @@ public final class OutcomeCodec {
         return rejection.getLimitName().isEmpty() ? refusal.limitName() : rejection.getLimitName();
     }
 
-    private static Refusal refusal(String reason) {
+    private static Refusal parseRefusal(String reason) {
         return Arrays.stream(Refusal.values())
                 .filter(refusal -> refusal.name().equals(reason))
                 .findFirst()

@@ -1,14 +1,14 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.GuestRemoval;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Guest;
+import dlsms.core.model.GuestRemoval;
+import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.AnswerInvitation;
 import dlsms.wire.command.ChangeParty;
 import dlsms.wire.command.Command;
@@ -24,7 +24,8 @@ final class PartyCodec {
     static dlsms.wire.command.Party encode(Party party) {
         var record = encode(party.people(), party.guests())
                 .setConfirmationsNeeded(party.confirmationsNeeded())
-                .setApproved(party.approved()).setConfirmedLate(party.confirmedLate())
+                .setApproved(party.approved())
+                .setConfirmedLate(party.confirmedLate())
                 .setGuestLeftLast(party.guestLeftLast());
         party.present().forEach(member -> record.addPresent(member.value()));
         party.confirmBy().map(Micros::of).ifPresent(record::setConfirmBy);
@@ -37,9 +38,9 @@ final class PartyCodec {
         return record.build();
     }
 
-    static dlsms.wire.command.Party encode(PartyWish wish) {
-        return encode(wish.people(), wish.guests())
-                .setRoomAnswer(wish.roomAnswer())
+    static dlsms.wire.command.Party encode(PartyRequest request) {
+        return encode(request.people(), request.guests())
+                .setRoomAnswer(request.roomAnswer())
                 .build();
     }
 
@@ -48,7 +49,7 @@ final class PartyCodec {
         for (Guest guest : guests) {
             var added = record.addGuestsBuilder()
                     .setUserId(guest.user().value())
-                    .setByMail(guest.byMail())
+                    .setByMail(guest.byEmail())
                     .setRevision(guest.revision());
             guest.accepted().ifPresent(added::setAccepted);
         }
@@ -58,11 +59,12 @@ final class PartyCodec {
     static Party decode(dlsms.wire.command.Party record) {
         return new Party(
                 record.getPeople(),
-                guests(record),
+                decodeGuests(record),
                 record.getConfirmationsNeeded(),
-                ValueCodec.optional(record.hasConfirmBy(), record.getConfirmBy()),
-                ValueCodec.optional(record.hasApproveBy(), record.getApproveBy()),
-                record.getApproved(), record.getConfirmedLate(),
+                ValueCodec.optionalInstant(record.hasConfirmBy(), record.getConfirmBy()),
+                ValueCodec.optionalInstant(record.hasApproveBy(), record.getApproveBy()),
+                record.getApproved(),
+                record.getConfirmedLate(),
                 record.getPresentList().stream().map(UserId::new).toList(),
                 record.getGuestLeftLast(),
                 record.hasGuestRemoval() ? Optional.of(decode(record.getGuestRemoval())) : Optional.empty());
@@ -71,17 +73,17 @@ final class PartyCodec {
     private static GuestRemoval decode(dlsms.wire.command.GuestRemoval record) {
         return new GuestRemoval(
                 Micros.toInstant(record.getTime()),
-                ValueCodec.optional(record.hasGuestPresentUntil(), record.getGuestPresentUntil()),
-                ValueCodec.optional(record.hasHostLeft(), record.getHostLeft()));
+                ValueCodec.optionalInstant(record.hasGuestPresentUntil(), record.getGuestPresentUntil()),
+                ValueCodec.optionalInstant(record.hasHostLeft(), record.getHostLeft()));
     }
 
-    static PartyWish wish(dlsms.wire.command.Party record) {
+    static PartyRequest decodeRequest(dlsms.wire.command.Party record) {
         return record.getPeople() == 0
-                ? PartyWish.ALONE
-                : new PartyWish(record.getPeople(), guests(record), record.getRoomAnswer());
+                ? PartyRequest.ALONE
+                : new PartyRequest(record.getPeople(), decodeGuests(record), record.getRoomAnswer());
     }
 
-    private static List<Guest> guests(dlsms.wire.command.Party record) {
+    private static List<Guest> decodeGuests(dlsms.wire.command.Party record) {
         return record.getGuestsList().stream()
                 .map(guest -> new Guest(
                         new UserId(guest.getUserId()),
@@ -111,11 +113,12 @@ final class PartyCodec {
         }
     }
 
-    static SeatCommand decode(ChangeParty command) {
-        return new PartyCommand.ChangeParty(new ReservationId(command.getReservationId()), wish(command.getParty()));
+    static LibraryCommand decode(ChangeParty command) {
+        return new PartyCommand.ChangeParty(
+                new ReservationId(command.getReservationId()), decodeRequest(command.getParty()));
     }
 
-    static SeatCommand decode(AnswerInvitation command) {
+    static LibraryCommand decode(AnswerInvitation command) {
         return new PartyCommand.AnswerInvitation(
                 new ReservationId(command.getReservationId()),
                 new UserId(command.getUserId()),
@@ -123,7 +126,7 @@ final class PartyCodec {
                 command.getSeries());
     }
 
-    static SeatCommand decode(DecideApproval command) {
+    static LibraryCommand decode(DecideApproval command) {
         return new PartyCommand.DecideApproval(
                 new ReservationId(command.getReservationId()), command.getApproved(), command.getSeries());
     }

@@ -1,10 +1,10 @@
 package dlsms.core.codec;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
 import dlsms.wire.command.PictureContent;
 import dlsms.wire.command.SetPicture;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class PictureCodec {
         return new Picture.Content(record.getMediaType(), record.getBytes().asReadOnlyByteBuffer());
     }
 
-    static SetPicture encode(SeatCommand.SetPicture command) {
+    static SetPicture encode(LibraryCommand.SetPicture command) {
         var encoded = SetPicture.newBuilder()
                 .setBranch(command.area().branch())
                 .setArea(command.area().area())
@@ -64,11 +64,11 @@ public final class PictureCodec {
         return encoded.build();
     }
 
-    static SeatCommand decode(SetPicture command) {
+    static LibraryCommand decode(SetPicture command) {
         Optional<Picture.Upload> upload = command.hasFile()
                 ? Optional.of(new Picture.Upload(decode(command.getFile()), decode(command.getContent())))
                 : Optional.empty();
-        return new SeatCommand.SetPicture(
+        return new LibraryCommand.SetPicture(
                 new Scope(command.getBranch(), command.getArea()),
                 command.hasSeatId() ? Optional.of(new SeatId(command.getSeatId())) : Optional.empty(),
                 new Picture.Change(upload, new TreeMap<>(command.getDescriptionsMap())));

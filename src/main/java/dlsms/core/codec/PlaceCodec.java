@@ -1,15 +1,15 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.LocalName;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Micros;
 import dlsms.wire.command.AreaPlan;
 import dlsms.wire.command.ChangePlace;
 import java.time.DayOfWeek;
@@ -44,7 +44,7 @@ final class PlaceCodec {
         return record.setExplanation(rules.terms().explanation()).build();
     }
 
-    static dlsms.wire.command.BookingRules encode(SeatCommand.SetBookingRules command) {
+    static dlsms.wire.command.BookingRules encode(LibraryCommand.SetBookingRules command) {
         return encode(new BookingRules(0, command.scope(), command.values(), command.terms(), new TreeMap<>()));
     }
 
@@ -85,14 +85,14 @@ final class PlaceCodec {
                 .setContact(details.contact())
                 .setPlan(encode(details.plan()));
         details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
-        NamedFieldCodec.write(LocalName.fields(details.localNames()), record);
-        record.putAllOtherNames(LocalName.others(details.localNames()));
+        NamedFieldCodec.write(PlaceNameField.namesWithField(details.translatedNames()), record);
+        record.putAllOtherNames(PlaceNameField.namesWithoutField(details.translatedNames()));
         if (!details.picture().isEmpty()) {
             record.setPicture(PictureCodec.encode(details.picture()));
         }
-        details.screensOff().ifPresent(off -> {
-            record.setScreensOffSince(Micros.of(off.since()));
-            off.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
+        details.screenOutage().ifPresent(outage -> {
+            record.setScreensOffSince(Micros.of(outage.since()));
+            outage.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
         });
         return record.build();
     }
@@ -105,16 +105,17 @@ final class PlaceCodec {
                 record.getFloor(),
                 record.getContact(),
                 decode(record.getPlan()),
-                library(record.getLibraryMap()),
-                ValueCodec.optional(record.hasScreensOffSince(), record.getScreensOffSince())
-                        .map(since -> new PlaceDetails.ScreensOff(
-                                since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))),
-                LocalName.joined(NamedFieldCodec.read(LocalName.values(), record), record.getOtherNamesMap()),
+                decodeLibraryDetails(record.getLibraryMap()),
+                ValueCodec.optionalInstant(record.hasScreensOffSince(), record.getScreensOffSince())
+                        .map(since -> new PlaceDetails.ScreenOutage(
+                                since,
+                                ValueCodec.optionalInstant(record.hasScreensOffUntil(), record.getScreensOffUntil()))),
+                PlaceNameField.merge(NamedFieldCodec.read(PlaceNameField.values(), record), record.getOtherNamesMap()),
                 PictureCodec.decode(record.getPicture()));
     }
 
     /** @throws CorruptDataException if a detail is unknown */
-    private static SortedMap<LibraryDetail, String> library(Map<String, String> record) {
+    private static SortedMap<LibraryDetail, String> decodeLibraryDetails(Map<String, String> record) {
         var details = new TreeMap<LibraryDetail, String>();
         record.forEach((name, value) -> details.put(
                 LibraryDetail.of(name)
@@ -151,7 +152,7 @@ final class PlaceCodec {
                 .toList();
     }
 
-    static ChangePlace encode(SeatCommand.ChangePlace command) {
+    static ChangePlace encode(LibraryCommand.ChangePlace command) {
         var encoded = ChangePlace.newBuilder()
                 .setBranch(command.scope().branch())
                 .setArea(command.scope().area());
@@ -160,19 +161,21 @@ final class PlaceCodec {
         command.change().contact().ifPresent(encoded::setContact);
         command.change().plan().map(PlaceCodec::encode).ifPresent(encoded::setPlan);
         command.change().library().forEach((detail, value) -> encoded.putLibrary(detail.name(), value));
-        NamedFieldCodec.write(LocalName.fields(command.change().localNames()), encoded);
-        encoded.putAllOtherNames(LocalName.others(command.change().localNames()));
+        NamedFieldCodec.write(PlaceNameField.namesWithField(command.change().translatedNames()), encoded);
+        encoded.putAllOtherNames(
+                PlaceNameField.namesWithoutField(command.change().translatedNames()));
         return encoded.build();
     }
 
-    static SeatCommand decode(ChangePlace command) {
+    static LibraryCommand decode(ChangePlace command) {
         var change = new PlaceDetails.Change(
                 command.hasName() ? Optional.of(command.getName()) : Optional.empty(),
                 command.hasFloor() ? Optional.of(command.getFloor()) : Optional.empty(),
                 command.hasContact() ? Optional.of(command.getContact()) : Optional.empty(),
                 command.hasPlan() ? Optional.of(decode(command.getPlan())) : Optional.empty(),
-                library(command.getLibraryMap()),
-                LocalName.joined(NamedFieldCodec.read(LocalName.values(), command), command.getOtherNamesMap()));
-        return new SeatCommand.ChangePlace(new Scope(command.getBranch(), command.getArea()), change);
+                decodeLibraryDetails(command.getLibraryMap()),
+                PlaceNameField.merge(
+                        NamedFieldCodec.read(PlaceNameField.values(), command), command.getOtherNamesMap()));
+        return new LibraryCommand.ChangePlace(new Scope(command.getBranch(), command.getArea()), change);
     }
 }

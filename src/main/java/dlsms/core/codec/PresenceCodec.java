@@ -1,14 +1,14 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.Arrive;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.PassGate;
@@ -29,7 +29,7 @@ final class PresenceCodec {
     }
 
     /** @throws CorruptDataException if the proof is unknown */
-    static Optional<Proof> proof(String name) {
+    static Optional<Proof> decodeProof(String name) {
         return name.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Stream.of(Proof.values())
@@ -92,7 +92,7 @@ final class PresenceCodec {
         return numbers.stream().map(ReservationId::new).toList();
     }
 
-    static SeatCommand decode(Arrive command) {
+    static LibraryCommand decode(Arrive command) {
         return new PresenceCommand.Arrive(
                 new UserId(command.getUserId()),
                 decode(command.getPlace()),
@@ -100,15 +100,15 @@ final class PresenceCodec {
                 ids(command.getRecentReservationIdsList()));
     }
 
-    static SeatCommand decode(PassGate command) {
+    static LibraryCommand decode(PassGate command) {
         return new PresenceCommand.PassGate(
                 new UserId(command.getUserId()),
                 decode(command.getPassage()),
                 ids(command.getRecentReservationIdsList()));
     }
 
-    static SeatCommand decode(ReportEmpty command) {
-        return new PresenceCommand.ReportEmpty(new SeatId(command.getSeatId()), proof(command.getProof()));
+    static LibraryCommand decode(ReportEmpty command) {
+        return new PresenceCommand.ReportEmpty(new SeatId(command.getSeatId()), decodeProof(command.getProof()));
     }
 
     /** Clears the proofs of presence that the node has added, because they may differ between retries. */

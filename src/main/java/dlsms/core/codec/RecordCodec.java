@@ -1,21 +1,21 @@
 package dlsms.core.codec;
 
 import com.google.protobuf.Message;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.wire.command.AnyRecord;
 import dlsms.wire.command.ReservationRecord;
 import dlsms.wire.command.SeatRecord;
@@ -48,9 +48,9 @@ public final class RecordCodec {
             case Loan loan -> LoanCodec.encode(loan);
             case Allocation allocation -> AllocationCodec.encode(allocation);
             case Application application -> AllocationCodec.encode(application);
-            case DrawEntry entry -> WishCodec.encode(entry);
-            case DrawResult result -> WishCodec.encode(result);
-            case OwnTexts own -> OwnTextCodec.encode(own);
+            case DrawEntry entry -> SeatCriteriaCodec.encode(entry);
+            case DrawResult result -> SeatCriteriaCodec.encode(result);
+            case CustomTexts customTexts -> CustomTextCodec.encode(customTexts);
         };
     }
 
@@ -68,9 +68,9 @@ public final class RecordCodec {
             case StoredLoan loan -> LoanCodec.decode(loan);
             case StoredAllocation allocation -> AllocationCodec.decode(allocation);
             case StoredApplication application -> AllocationCodec.decode(application);
-            case StoredDrawEntry entry -> WishCodec.decode(entry);
-            case StoredDrawResult result -> WishCodec.decode(result);
-            case StoredTexts own -> OwnTextCodec.decode(own);
+            case StoredDrawEntry entry -> SeatCriteriaCodec.decode(entry);
+            case StoredDrawResult result -> SeatCriteriaCodec.decode(result);
+            case StoredTexts customTexts -> CustomTextCodec.decode(customTexts);
             default -> throw new IllegalArgumentException("no record: " + encoded.getDescriptorForType());
         };
     }
@@ -90,9 +90,9 @@ public final class RecordCodec {
             case Loan loan -> any.setLoan(LoanCodec.encode(loan));
             case Allocation allocation -> any.setAllocation(AllocationCodec.encode(allocation));
             case Application application -> any.setApplication(AllocationCodec.encode(application));
-            case DrawEntry entry -> any.setDrawEntry(WishCodec.encode(entry));
-            case DrawResult result -> any.setDrawResult(WishCodec.encode(result));
-            case OwnTexts own -> any.setOwnTexts(OwnTextCodec.encode(own));
+            case DrawEntry entry -> any.setDrawEntry(SeatCriteriaCodec.encode(entry));
+            case DrawResult result -> any.setDrawResult(SeatCriteriaCodec.encode(result));
+            case CustomTexts customTexts -> any.setOwnTexts(CustomTextCodec.encode(customTexts));
         }
         return any.build();
     }

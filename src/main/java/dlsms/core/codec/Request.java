@@ -1,7 +1,7 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
 
 /**
  * A command in the log, with its caller.
@@ -10,9 +10,9 @@ import dlsms.core.seat.command.SeatCommand;
  * @param inputHash a hash of what the caller sent, in hexadecimal, or empty. It identifies a retry that the node has
  *     resolved to another command, because the state has changed since the first attempt
  */
-public record Request(String requestId, Actor actor, SeatCommand command, String inputHash) {
+public record Request(String requestId, Actor actor, LibraryCommand command, String inputHash) {
 
-    public Request(String requestId, Actor actor, SeatCommand command) {
+    public Request(String requestId, Actor actor, LibraryCommand command) {
         this(requestId, actor, command, "");
     }
 }

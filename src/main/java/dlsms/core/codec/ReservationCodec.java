@@ -1,18 +1,18 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.ImportSource;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.Stay;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.Stay;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.ChangeEnd;
 import dlsms.wire.command.Move;
 import dlsms.wire.command.ReportProblem;
@@ -52,13 +52,13 @@ public final class ReservationCodec {
         record.setProof(PresenceCodec.encode(details.proof())).setUncounted(details.uncounted());
         details.source().ifPresent(source -> {
             var encoded = record.getSourceBuilder().setId(source.id());
-            source.openUntil().map(Micros::of).ifPresent(encoded::setOpenUntil);
+            source.originalEnd().map(Micros::of).ifPresent(encoded::setOpenUntil);
         });
-        details.report()
+        details.emptyReport()
                 .ifPresent(
                         report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
         details.stay().start().map(Micros::of).ifPresent(record::setStayStart);
-        details.stay().givenBack().map(Micros::of).ifPresent(record::setGivenBack);
+        details.stay().relinquishedAt().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
         details.stay().lastArrival().map(Micros::of).ifPresent(record::setLastArrival);
         details.stay().releasedUntil().map(Micros::of).ifPresent(record::setReleasedUntil);
@@ -84,34 +84,35 @@ public final class ReservationCodec {
                 ValueCodec.decode(reservation.getSlot()),
                 decode(reservation.getStatus()),
                 Micros.toInstant(reservation.getCreated()),
-                ValueCodec.optional(reservation.hasCheckedIn(), reservation.getCheckedIn()),
-                ValueCodec.optional(reservation.hasComeBy(), reservation.getComeBy()),
-                details(reservation));
+                ValueCodec.optionalInstant(reservation.hasCheckedIn(), reservation.getCheckedIn()),
+                ValueCodec.optionalInstant(reservation.hasComeBy(), reservation.getComeBy()),
+                decodeDetails(reservation));
     }
 
     private static ImportSource decode(dlsms.wire.command.ImportSource source) {
-        return new ImportSource(source.getId(), ValueCodec.optional(source.hasOpenUntil(), source.getOpenUntil()));
+        return new ImportSource(
+                source.getId(), ValueCodec.optionalInstant(source.hasOpenUntil(), source.getOpenUntil()));
     }
 
-    private static ReservationDetails details(ReservationRecord record) {
+    private static ReservationDetails decodeDetails(ReservationRecord record) {
         return new ReservationDetails(
                 record.getFirstId() == 0
                         ? Optional.empty()
                         : Optional.of(new ReservationDetails.Origin(
                                 new ReservationId(record.getFirstId()), Micros.toInstant(record.getFirstCreated()))),
-                PresenceCodec.proof(record.getProof()),
+                PresenceCodec.decodeProof(record.getProof()),
                 record.getUncounted(),
                 record.hasSource() ? Optional.of(decode(record.getSource())) : Optional.empty(),
-                ValueCodec.optional(record.hasReported(), record.getReported())
+                ValueCodec.optionalInstant(record.hasReported(), record.getReported())
                         .map(time -> new ReservationDetails.EmptyReport(time, record.getReportOpen())),
                 record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE,
                 new Stay(
-                        ValueCodec.optional(record.hasStayStart(), record.getStayStart()),
-                        ValueCodec.optional(record.hasGivenBack(), record.getGivenBack()),
-                        ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
+                        ValueCodec.optionalInstant(record.hasStayStart(), record.getStayStart()),
+                        ValueCodec.optionalInstant(record.hasGivenBack(), record.getGivenBack()),
+                        ValueCodec.optionalInstant(record.hasResumableUntil(), record.getResumableUntil()),
                         record.getContinued(),
-                        ValueCodec.optional(record.hasLastArrival(), record.getLastArrival()),
-                        ValueCodec.optional(record.hasReleasedUntil(), record.getReleasedUntil())),
+                        ValueCodec.optionalInstant(record.hasLastArrival(), record.getLastArrival()),
+                        ValueCodec.optionalInstant(record.hasReleasedUntil(), record.getReleasedUntil())),
                 record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())),
                 record.getInterrupted(),
                 record.getExtensions(),
@@ -119,9 +120,9 @@ public final class ReservationCodec {
                 record.getProblem().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new SeatProblem(
-                                problem(record.getProblem()), Micros.toInstant(record.getProblemTime()))),
+                                decodeProblemKind(record.getProblem()), Micros.toInstant(record.getProblemTime()))),
                 record.getRoomAnswer(),
-                ValueCodec.optional(record.hasCountedFrom(), record.getCountedFrom()));
+                ValueCodec.optionalInstant(record.hasCountedFrom(), record.getCountedFrom()));
     }
 
     static ReservationStatus encode(Reservation.Status status) {
@@ -146,58 +147,60 @@ public final class ReservationCodec {
         };
     }
 
-    static Reserve encode(SeatCommand.Reserve command) {
-        var reserve = encode(new SeatCommand.SeatTime(command.seat(), command.slot()))
+    static Reserve encode(LibraryCommand.Reserve command) {
+        var reserve = encode(new LibraryCommand.SeatTime(command.seat(), command.slot()))
                 .setUserId(command.user().value())
                 .setLate(command.late());
-        if (!command.party().equals(PartyWish.ALONE)) {
+        if (!command.party().equals(PartyRequest.ALONE)) {
             reserve.setParty(PartyCodec.encode(command.party()));
         }
         return reserve.build();
     }
 
-    private static Reserve.Builder encode(SeatCommand.SeatTime wanted) {
-        return Reserve.newBuilder().setSeatId(wanted.seat().value()).setSlot(ValueCodec.encode(wanted.slot()));
+    private static Reserve.Builder encode(LibraryCommand.SeatTime item) {
+        return Reserve.newBuilder().setSeatId(item.seat().value()).setSlot(ValueCodec.encode(item.slot()));
     }
 
-    static SeatCommand decode(Reserve command) {
-        SeatCommand.SeatTime wanted = seatTime(command);
-        return new SeatCommand.Reserve(
+    static LibraryCommand decode(Reserve command) {
+        LibraryCommand.SeatTime item = decodeSeatTime(command);
+        return new LibraryCommand.Reserve(
                 new UserId(command.getUserId()),
-                wanted.seat(),
-                wanted.slot(),
+                item.seat(),
+                item.slot(),
                 command.getLate(),
-                PartyCodec.wish(command.getParty()));
+                PartyCodec.decodeRequest(command.getParty()));
     }
 
-    private static SeatCommand.SeatTime seatTime(Reserve wanted) {
-        return new SeatCommand.SeatTime(new SeatId(wanted.getSeatId()), ValueCodec.decode(wanted.getSlot()));
+    private static LibraryCommand.SeatTime decodeSeatTime(Reserve item) {
+        return new LibraryCommand.SeatTime(new SeatId(item.getSeatId()), ValueCodec.decode(item.getSlot()));
     }
 
-    static ReserveSeveral encode(SeatCommand.ReserveSeveral command) {
+    static ReserveSeveral encode(LibraryCommand.ReserveSeveral command) {
         var several = ReserveSeveral.newBuilder().setUserId(command.user().value());
-        command.wanted().forEach(wanted -> several.addWanted(encode(wanted)));
-        if (!command.party().equals(PartyWish.ALONE)) {
+        command.items().forEach(item -> several.addWanted(encode(item)));
+        if (!command.party().equals(PartyRequest.ALONE)) {
             several.setParty(PartyCodec.encode(command.party()));
         }
         return several.build();
     }
 
-    static SeatCommand decode(ReserveSeveral command) {
-        return new SeatCommand.ReserveSeveral(
+    static LibraryCommand decode(ReserveSeveral command) {
+        return new LibraryCommand.ReserveSeveral(
                 new UserId(command.getUserId()),
-                command.getWantedList().stream().map(ReservationCodec::seatTime).toList(),
-                PartyCodec.wish(command.getParty()));
+                command.getWantedList().stream()
+                        .map(ReservationCodec::decodeSeatTime)
+                        .toList(),
+                PartyCodec.decodeRequest(command.getParty()));
     }
 
     static dlsms.wire.command.ImportReservations encode(ImportReservations command) {
         var list = dlsms.wire.command.ImportReservations.newBuilder().setComparedUpTo(command.comparedUpTo());
-        command.rows().forEach(row -> list.addReservations(encode(row.numbered(0))));
+        command.rows().forEach(row -> list.addReservations(encode(row.toReservation(0))));
         command.withdrawn().forEach(id -> list.addWithdrawn(id.value()));
         return list.build();
     }
 
-    static SeatCommand decode(dlsms.wire.command.ImportReservations command) {
+    static LibraryCommand decode(dlsms.wire.command.ImportReservations command) {
         return new ImportReservations(
                 command.getReservationsList().stream()
                         .map(record -> ImportReservations.Row.of(decode(record)))
@@ -206,7 +209,7 @@ public final class ReservationCodec {
                 command.getWithdrawnList().stream().map(ReservationId::new).toList());
     }
 
-    static SitDown encode(SeatCommand.SitDown command) {
+    static SitDown encode(LibraryCommand.SitDown command) {
         return SitDown.newBuilder()
                 .setUserId(command.user().value())
                 .setSeatId(command.seat().value())
@@ -215,27 +218,27 @@ public final class ReservationCodec {
                 .build();
     }
 
-    static SeatCommand decode(SitDown command) {
-        return new SeatCommand.SitDown(
+    static LibraryCommand decode(SitDown command) {
+        return new LibraryCommand.SitDown(
                 new UserId(command.getUserId()),
                 new SeatId(command.getSeatId()),
                 Micros.toInstant(command.getEnd()),
-                PresenceCodec.proof(command.getProof()));
+                PresenceCodec.decodeProof(command.getProof()));
     }
 
-    static Undo encode(SeatCommand.Undo command) {
+    static Undo encode(LibraryCommand.Undo command) {
         return Undo.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setProof(PresenceCodec.encode(command.proof()))
                 .build();
     }
 
-    static SeatCommand decode(Undo command) {
-        return new SeatCommand.Undo(
-                new ReservationId(command.getReservationId()), PresenceCodec.proof(command.getProof()));
+    static LibraryCommand decode(Undo command) {
+        return new LibraryCommand.Undo(
+                new ReservationId(command.getReservationId()), PresenceCodec.decodeProof(command.getProof()));
     }
 
-    static ReportProblem encode(SeatCommand.ReportProblem command) {
+    static ReportProblem encode(LibraryCommand.ReportProblem command) {
         return ReportProblem.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setKind(command.kind().name())
@@ -243,33 +246,33 @@ public final class ReservationCodec {
                 .build();
     }
 
-    static SeatCommand decode(ReportProblem command) {
-        return new SeatCommand.ReportProblem(
+    static LibraryCommand decode(ReportProblem command) {
+        return new LibraryCommand.ReportProblem(
                 new ReservationId(command.getReservationId()),
-                problem(command.getKind()),
-                PresenceCodec.proof(command.getProof()));
+                decodeProblemKind(command.getKind()),
+                PresenceCodec.decodeProof(command.getProof()));
     }
 
-    static SeatProblem.Kind problem(String name) {
+    static SeatProblem.Kind decodeProblemKind(String name) {
         return Stream.of(SeatProblem.Kind.values())
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CorruptDataException("unknown seat problem " + name));
     }
 
-    static ChangeEnd encode(SeatCommand.ChangeEnd command) {
+    static ChangeEnd encode(LibraryCommand.ChangeEnd command) {
         return ChangeEnd.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setEnd(Micros.of(command.end()))
                 .build();
     }
 
-    static SeatCommand decode(ChangeEnd command) {
-        return new SeatCommand.ChangeEnd(
+    static LibraryCommand decode(ChangeEnd command) {
+        return new LibraryCommand.ChangeEnd(
                 new ReservationId(command.getReservationId()), Micros.toInstant(command.getEnd()));
     }
 
-    static Move encode(SeatCommand.Move command) {
+    static Move encode(LibraryCommand.Move command) {
         var move = Move.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setSeatId(command.seat().value())
@@ -278,11 +281,11 @@ public final class ReservationCodec {
         return move.build();
     }
 
-    static SeatCommand decode(Move command) {
-        return new SeatCommand.Move(
+    static LibraryCommand decode(Move command) {
+        return new LibraryCommand.Move(
                 new ReservationId(command.getReservationId()),
                 new SeatId(command.getSeatId()),
-                PresenceCodec.proof(command.getProof()),
+                PresenceCodec.decodeProof(command.getProof()),
                 command.hasTime() ? Optional.of(ValueCodec.decode(command.getTime())) : Optional.empty());
     }
 }

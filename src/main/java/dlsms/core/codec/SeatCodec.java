@@ -1,16 +1,16 @@
 package dlsms.core.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatReport;
-import dlsms.core.seat.SeatText;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatReport;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.wire.command.AddSeat;
 import dlsms.wire.command.ChangeSeat;
 import dlsms.wire.command.EndSeatReport;
@@ -38,18 +38,18 @@ public final class SeatCodec {
                 .setHasMonitor(seat.monitor())
                 .setMaintenance(seat.maintenance())
                 .setLabel(seat.label());
-        if (!seat.details().equals(SeatDetails.USUAL)) {
+        if (!seat.details().equals(SeatDetails.DEFAULT)) {
             record.setDetails(encode(seat.details()));
         }
         return record.build();
     }
 
-    /** Decodes the result of {@link #bytes}. */
-    public static SeatDetails details(byte[] bytes) throws InvalidProtocolBufferException {
+    /** Decodes the result of {@link #encodeDetails}. */
+    public static SeatDetails decodeDetails(byte[] bytes) throws InvalidProtocolBufferException {
         return decode(dlsms.wire.command.SeatDetails.parseFrom(bytes));
     }
 
-    public static byte[] bytes(SeatDetails details) {
+    public static byte[] encodeDetails(SeatDetails details) {
         return encode(details).toByteArray();
     }
 
@@ -83,13 +83,13 @@ public final class SeatCodec {
                 seat.getHasMonitor(),
                 seat.getMaintenance(),
                 seat.getLabel(),
-                seat.hasDetails() ? decode(seat.getDetails()) : SeatDetails.USUAL);
+                seat.hasDetails() ? decode(seat.getDetails()) : SeatDetails.DEFAULT);
     }
 
     private static SeatDetails decode(dlsms.wire.command.SeatDetails details) {
         return new SeatDetails(
                 details.getFeaturesList().stream().map(SeatFeature::valueOf).toList(),
-                NamedFieldCodec.quantities(details),
+                NamedFieldCodec.readQuantities(details),
                 Stream.concat(
                                 details.hasClosing() ? Stream.of(details.getClosing()) : Stream.empty(),
                                 details.getMoreClosingsList().stream())
@@ -104,20 +104,21 @@ public final class SeatCodec {
     }
 
     private static SeatReport decode(dlsms.wire.command.SeatReport report) {
-        return new SeatReport(ReservationCodec.problem(report.getKind()), ValueCodec.decode(report.getPeriod()));
+        return new SeatReport(
+                ReservationCodec.decodeProblemKind(report.getKind()), ValueCodec.decode(report.getPeriod()));
     }
 
-    static SeatClosing encode(SeatDetails.Closing closing) {
+    static SeatClosing encode(SeatDetails.Closure closure) {
         return SeatClosing.newBuilder()
-                .setStart(Micros.of(closing.slot().start()))
-                .setEnd(Micros.of(closing.slot().end()))
-                .setReason(closing.reason())
+                .setStart(Micros.of(closure.slot().start()))
+                .setEnd(Micros.of(closure.slot().end()))
+                .setReason(closure.reason())
                 .build();
     }
 
-    static SeatDetails.Closing decode(SeatClosing closing) {
-        var slot = new Slot(Micros.toInstant(closing.getStart()), Micros.toInstant(closing.getEnd()));
-        return new SeatDetails.Closing(slot, closing.getReason());
+    static SeatDetails.Closure decode(SeatClosing closure) {
+        var slot = new Slot(Micros.toInstant(closure.getStart()), Micros.toInstant(closure.getEnd()));
+        return new SeatDetails.Closure(slot, closure.getReason());
     }
 
     static SeatPosition encode(SeatDetails.Position position) {
@@ -133,7 +134,7 @@ public final class SeatCodec {
         return number == 0 ? Optional.empty() : Optional.of(new SeatId(number));
     }
 
-    static AddSeat encode(SeatCommand.AddSeat command) {
+    static AddSeat encode(LibraryCommand.AddSeat command) {
         return AddSeat.newBuilder()
                 .setBranch(command.branch())
                 .setArea(command.area())
@@ -143,16 +144,16 @@ public final class SeatCodec {
                 .build();
     }
 
-    static SeatCommand decode(AddSeat seat) {
-        return new SeatCommand.AddSeat(
+    static LibraryCommand decode(AddSeat seat) {
+        return new LibraryCommand.AddSeat(
                 seat.getBranch(), seat.getArea(), seat.getHasPower(), seat.getHasMonitor(), seat.getMaintenance());
     }
 
-    static ChangeSeat encode(SeatCommand.ChangeSeat command) {
+    static ChangeSeat encode(LibraryCommand.ChangeSeat command) {
         return encode(command.change())
                 .setSeatId(command.seat().value())
-                .setCancelReservations(command.reserved() == SeatCommand.WhenReserved.CANCEL)
-                .setMoveReservations(command.reserved() == SeatCommand.WhenReserved.MOVE)
+                .setCancelReservations(command.whenReserved() == LibraryCommand.WhenReserved.CANCEL)
+                .setMoveReservations(command.whenReserved() == LibraryCommand.WhenReserved.MOVE)
                 .build();
     }
 
@@ -172,16 +173,17 @@ public final class SeatCodec {
         return encoded;
     }
 
-    static SeatCommand decode(ChangeSeat command) {
-        SeatCommand.WhenReserved cancelled =
-                command.getCancelReservations() ? SeatCommand.WhenReserved.CANCEL : SeatCommand.WhenReserved.REFUSE;
-        return new SeatCommand.ChangeSeat(
+    static LibraryCommand decode(ChangeSeat command) {
+        LibraryCommand.WhenReserved cancelled = command.getCancelReservations()
+                ? LibraryCommand.WhenReserved.CANCEL
+                : LibraryCommand.WhenReserved.REFUSE;
+        return new LibraryCommand.ChangeSeat(
                 new SeatId(command.getSeatId()),
-                change(command),
-                command.getMoveReservations() ? SeatCommand.WhenReserved.MOVE : cancelled);
+                decodeChange(command),
+                command.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : cancelled);
     }
 
-    private static SeatChange change(ChangeSeat change) {
+    private static SeatChange decodeChange(ChangeSeat change) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         change.getFeaturesMap().forEach((name, has) -> features.put(SeatFeature.valueOf(name), has));
         return new SeatChange(
@@ -190,7 +192,7 @@ public final class SeatCodec {
                 change.hasHasMonitor() ? Optional.of(change.getHasMonitor()) : Optional.empty(),
                 change.hasMaintenance() ? Optional.of(change.getMaintenance()) : Optional.empty(),
                 features,
-                NamedFieldCodec.quantities(change),
+                NamedFieldCodec.readQuantities(change),
                 change.hasClosing() ? Optional.of(decode(change.getClosing())) : Optional.empty(),
                 change.hasPosition() ? Optional.of(decode(change.getPosition())) : Optional.empty(),
                 change.hasRetired() ? Optional.of(change.getRetired()) : Optional.empty(),
@@ -198,18 +200,18 @@ public final class SeatCodec {
                 NamedFieldCodec.read(SeatText.values(), change));
     }
 
-    static EndSeatReport encode(SeatCommand.EndSeatReport command) {
+    static EndSeatReport encode(LibraryCommand.EndSeatReport command) {
         return EndSeatReport.newBuilder()
                 .setSeatId(command.seat().value())
                 .setCloseForToday(command.closeForToday())
                 .build();
     }
 
-    static SeatCommand decode(EndSeatReport command) {
-        return new SeatCommand.EndSeatReport(new SeatId(command.getSeatId()), command.getCloseForToday());
+    static LibraryCommand decode(EndSeatReport command) {
+        return new LibraryCommand.EndSeatReport(new SeatId(command.getSeatId()), command.getCloseForToday());
     }
 
-    static ImportSeats encode(SeatCommand.ImportSeats command) {
+    static ImportSeats encode(LibraryCommand.ImportSeats command) {
         var list = ImportSeats.newBuilder();
         command.seats()
                 .forEach(row -> list.addSeats(ImportedSeat.newBuilder()
@@ -220,13 +222,13 @@ public final class SeatCodec {
         return list.build();
     }
 
-    static SeatCommand decode(ImportSeats command) {
-        return new SeatCommand.ImportSeats(command.getSeatsList().stream()
-                .map(row -> new SeatCommand.SeatRow(
+    static LibraryCommand decode(ImportSeats command) {
+        return new LibraryCommand.ImportSeats(command.getSeatsList().stream()
+                .map(row -> new LibraryCommand.SeatRow(
                         optionalSeat(row.getChange().getSeatId()),
                         row.getBranch(),
                         row.getArea(),
-                        change(row.getChange())))
+                        decodeChange(row.getChange())))
                 .toList());
     }
 }

@@ -1,9 +1,9 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.PushSubscription;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.Subscribe;
 import java.util.Optional;
 
@@ -27,25 +27,25 @@ final class SubscriptionCodec {
 
     static PushSubscription decode(dlsms.wire.command.PushSubscription subscription) {
         return new PushSubscription(
-                subscription.getEndpoint(), keys(subscription), Micros.toInstant(subscription.getCreated()));
+                subscription.getEndpoint(), decodeKeys(subscription), Micros.toInstant(subscription.getCreated()));
     }
 
-    private static PushSubscription.Keys keys(dlsms.wire.command.PushSubscription subscription) {
+    private static PushSubscription.Keys decodeKeys(dlsms.wire.command.PushSubscription subscription) {
         return new PushSubscription.Keys(subscription.getPublicKey(), subscription.getAuthSecret());
     }
 
-    static Subscribe encode(SeatCommand.Subscribe command) {
+    static Subscribe encode(LibraryCommand.Subscribe command) {
         return Subscribe.newBuilder()
                 .setUserId(command.user().value())
                 .setSubscription(encode(command.endpoint(), command.keys()))
                 .build();
     }
 
-    static SeatCommand decode(Subscribe command) {
-        return new SeatCommand.Subscribe(
+    static LibraryCommand decode(Subscribe command) {
+        return new LibraryCommand.Subscribe(
                 new UserId(command.getUserId()),
                 command.getSubscription().getEndpoint(),
-                Optional.of(keys(command.getSubscription()))
+                Optional.of(decodeKeys(command.getSubscription()))
                         .filter(keys -> !keys.publicKey().isEmpty()));
     }
 }

@@ -1,22 +1,22 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.AccountAccess;
-import dlsms.core.seat.AccountSecurity;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.EndedSessions;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.TermsOfUse;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.OneTimeCode;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.StaffRole;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.EndedSessions;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.OneTimeCode;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.StaffRole;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.AcceptTranslatedTerms;
 import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
@@ -50,11 +50,11 @@ public final class UserCodec {
                 .setStudentId(user.studentId())
                 .setName(user.name())
                 .setPasswordHash(user.passwordHash())
-                .setStaff(user.staff())
+                .setStaff(user.isStaff())
                 .setOperator(user.role() == Role.OPERATOR)
                 .setCreated(Micros.of(user.created()));
-        if (!user.standing().equals(AccountStanding.NEW)) {
-            record.setStanding(encode(user.standing()));
+        if (!user.details().equals(AccountDetails.NEW)) {
+            record.setStanding(encode(user.details()));
         }
         return record.build();
     }
@@ -67,82 +67,82 @@ public final class UserCodec {
                 user.getPasswordHash(),
                 Role.of(user.getStaff(), user.getOperator()),
                 Micros.toInstant(user.getCreated()),
-                user.hasStanding() ? decode(user.getStanding()) : AccountStanding.NEW);
+                user.hasStanding() ? decode(user.getStanding()) : AccountDetails.NEW);
     }
 
-    private static dlsms.wire.command.Standing encode(AccountStanding standing) {
+    private static dlsms.wire.command.Standing encode(AccountDetails details) {
         var record = dlsms.wire.command.Standing.newBuilder()
-                .addAllNoShows(standing.noShows().stream().map(Micros::of).toList())
-                .setRightsBlocked(standing.access().rightsBlocked())
-                .setCalendarRenewals(standing.access().calendarRenewals())
-                .setIdChanges(standing.access().idChanges())
-                .setEmailChanges(standing.access().emailChanges())
-                .setEmailUntrusted(standing.access().emailUntrusted());
-        standing.access().endedSessions().signIns().forEach(signIn -> record.addEndedSessions(Micros.of(signIn)));
-        standing.access()
+                .addAllNoShows(details.noShows().stream().map(Micros::of).toList())
+                .setRightsBlocked(details.access().rightsBlocked())
+                .setCalendarRenewals(details.access().calendarRenewals())
+                .setIdChanges(details.access().idChanges())
+                .setEmailChanges(details.access().emailChanges())
+                .setEmailUntrusted(details.access().emailUntrusted());
+        details.access().endedSessions().signIns().forEach(signIn -> record.addEndedSessions(Micros.of(signIn)));
+        details.access()
                 .terms()
                 .ifPresent(accepted -> record.setTermsVersion(accepted.version())
                         .setTermsAccepted(Micros.of(accepted.time()))
                         .setTermsLanguage(accepted.language()));
-        Assignment assignment = standing.access().assignment();
+        Assignment assignment = details.access().assignment();
         if (assignment.needsStaffRoles()) {
             record.setAssignment(encode(assignment));
         } else {
             record.addAllBranches(assignment.branches());
         }
-        NamedFieldCodec.write(standing, record);
-        standing.profile().bounced().map(Micros::of).ifPresent(record::setBounced);
-        record.setPageLanguage(standing.profile().pageLanguage());
-        HistoryCodec.write(standing.history(), record);
-        standing.identities().forEach(identity -> record.addIdentities(encode(identity)));
-        standing.subscriptions().forEach(each -> record.addSubscriptions(SubscriptionCodec.encode(each)));
-        standing.pausedUntil().ifPresent(until -> record.setPausedUntil(Micros.of(until)));
-        standing.signedOut().ifPresent(moment -> record.setSignedOut(Micros.of(moment)));
-        standing.code()
+        NamedFieldCodec.write(details, record);
+        details.profile().bouncedAt().map(Micros::of).ifPresent(record::setBounced);
+        record.setPageLanguage(details.profile().pageLanguage());
+        AccountHistoryCodec.write(details.history(), record);
+        details.identities().forEach(identity -> record.addIdentities(encode(identity)));
+        details.subscriptions().forEach(each -> record.addSubscriptions(SubscriptionCodec.encode(each)));
+        details.pausedUntil().ifPresent(until -> record.setPausedUntil(Micros.of(until)));
+        details.signedOutTime().ifPresent(moment -> record.setSignedOut(Micros.of(moment)));
+        details.signInCode()
                 .ifPresent(code -> record.setCode(dlsms.wire.command.OneTimeCode.newBuilder()
                         .setHash(code.hash())
-                        .setUntil(Micros.of(code.until()))
+                        .setUntil(Micros.of(code.expiresAt()))
                         .setByFullStaff(code.byFullStaff())));
-        if (!standing.access().security().equals(AccountSecurity.NONE)) {
-            record.setSecurity(CredentialCodec.encode(standing.access().security()));
+        if (!details.access().security().equals(AccountSecurity.NONE)) {
+            record.setSecurity(CredentialCodec.encode(details.access().security()));
         }
         return record.build();
     }
 
-    private static AccountStanding decode(dlsms.wire.command.Standing standing) {
-        return new AccountStanding(
-                NamedFieldCodec.read(standing)
-                        .withBounce(ValueCodec.optional(standing.hasBounced(), standing.getBounced()))
-                        .withPageLanguage(standing.getPageLanguage()),
-                List.copyOf(NamedFieldCodec.flags(standing).keySet()),
-                standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
-                ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
-                standing.hasCode()
+    private static AccountDetails decode(dlsms.wire.command.Standing details) {
+        return new AccountDetails(
+                NamedFieldCodec.read(details)
+                        .withBounce(ValueCodec.optionalInstant(details.hasBounced(), details.getBounced()))
+                        .withPageLanguage(details.getPageLanguage()),
+                List.copyOf(NamedFieldCodec.readFlags(details).keySet()),
+                details.getNoShowsList().stream().map(Micros::toInstant).toList(),
+                ValueCodec.optionalInstant(details.hasPausedUntil(), details.getPausedUntil()),
+                details.hasCode()
                         ? Optional.of(new OneTimeCode(
-                                standing.getCode().getHash(),
-                                Micros.toInstant(standing.getCode().getUntil()),
-                                standing.getCode().getByFullStaff()))
+                                details.getCode().getHash(),
+                                Micros.toInstant(details.getCode().getUntil()),
+                                details.getCode().getByFullStaff()))
                         : Optional.empty(),
-                ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
+                ValueCodec.optionalInstant(details.hasSignedOut(), details.getSignedOut()),
                 new AccountAccess(
-                        standing.hasAssignment()
-                                ? decode(standing.getAssignment())
-                                : Assignment.managerOf(standing.getBranchesList()),
-                        standing.getRightsBlocked(),
-                        standing.getCalendarRenewals(),
-                        standing.getIdChanges(),
-                        standing.getEmailChanges(),
-                        new EndedSessions(standing.getEndedSessionsList().stream()
+                        details.hasAssignment()
+                                ? decode(details.getAssignment())
+                                : Assignment.managerOf(details.getBranchesList()),
+                        details.getRightsBlocked(),
+                        details.getCalendarRenewals(),
+                        details.getIdChanges(),
+                        details.getEmailChanges(),
+                        new EndedSessions(details.getEndedSessionsList().stream()
                                 .map(Micros::toInstant)
                                 .toList()),
-                        ValueCodec.optional(standing.getTermsVersion() > 0, standing.getTermsAccepted())
+                        ValueCodec.optionalInstant(details.getTermsVersion() > 0, details.getTermsAccepted())
                                 .map(time -> new TermsOfUse.Acceptance(
-                                        standing.getTermsVersion(), time, standing.getTermsLanguage())),
-                        standing.getEmailUntrusted(),
-                        standing.hasSecurity() ? CredentialCodec.decode(standing.getSecurity()) : AccountSecurity.NONE),
-                HistoryCodec.read(standing),
-                standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
-                standing.getSubscriptionsList().stream()
+                                        details.getTermsVersion(), time, details.getTermsLanguage())),
+                        details.getEmailUntrusted(),
+                        details.hasSecurity() ? CredentialCodec.decode(details.getSecurity()) : AccountSecurity.NONE),
+                AccountHistoryCodec.read(details),
+                details.getIdentitiesList().stream().map(UserCodec::decode).toList(),
+                details.getSubscriptionsList().stream()
                         .map(SubscriptionCodec::decode)
                         .toList());
     }
@@ -174,7 +174,7 @@ public final class UserCodec {
         return new ExternalIdentity(identity.getIssuer(), identity.getSubject());
     }
 
-    static Register encode(SeatCommand.Register command) {
+    static Register encode(LibraryCommand.Register command) {
         return Register.newBuilder()
                 .setStudentId(command.studentId())
                 .setName(command.name())
@@ -183,12 +183,12 @@ public final class UserCodec {
                 .build();
     }
 
-    static SeatCommand decode(Register register) {
-        return new SeatCommand.Register(
+    static LibraryCommand decode(Register register) {
+        return new LibraryCommand.Register(
                 register.getStudentId(), register.getName(), register.getPasswordHash(), Role.of(register.getStaff()));
     }
 
-    static ChangeUser encode(SeatCommand.ChangeUser command) {
+    static ChangeUser encode(LibraryCommand.ChangeUser command) {
         return encode(command.change()).setUserId(command.user().value()).build();
     }
 
@@ -203,42 +203,42 @@ public final class UserCodec {
         return encoded;
     }
 
-    static SeatCommand decode(ChangeUser command) {
-        return new SeatCommand.ChangeUser(new UserId(command.getUserId()), change(command));
+    static LibraryCommand decode(ChangeUser command) {
+        return new LibraryCommand.ChangeUser(new UserId(command.getUserId()), decodeChange(command));
     }
 
-    private static UserChange change(ChangeUser change) {
+    private static UserChange decodeChange(ChangeUser change) {
         return new UserChange(
                 change.hasName() ? Optional.of(change.getName()) : Optional.empty(),
                 change.hasStaff() ? Optional.of(Role.of(change.getStaff(), change.getOperator())) : Optional.empty(),
                 NamedFieldCodec.read(ProfileField.values(), change),
-                NamedFieldCodec.flags(change),
+                NamedFieldCodec.readFlags(change),
                 change.getForgive(),
                 change.hasBranches() ? Optional.of(decode(change.getBranches())) : Optional.empty(),
                 change.hasStudentId() ? Optional.of(change.getStudentId()) : Optional.empty(),
                 change.getUnlink());
     }
 
-    static LinkPerson encode(SeatCommand.LinkPerson command) {
+    static LinkPerson encode(LibraryCommand.LinkPerson command) {
         return LinkPerson.newBuilder()
                 .setIdentity(encode(command.identity()))
                 .setStudentId(command.studentId())
                 .setName(command.name())
-                .setTold(encode(command.told()))
+                .setTold(encode(command.attributes()))
                 .setProof(command.proof())
                 .build();
     }
 
-    static SeatCommand decode(LinkPerson command) {
-        return new SeatCommand.LinkPerson(
+    static LibraryCommand decode(LinkPerson command) {
+        return new LibraryCommand.LinkPerson(
                 decode(command.getIdentity()),
                 command.getStudentId(),
                 command.getName(),
-                change(command.getTold()),
+                decodeChange(command.getTold()),
                 command.getProof());
     }
 
-    static ChooseMessages encode(SeatCommand.ChooseMessages command) {
+    static ChooseMessages encode(LibraryCommand.ChooseMessages command) {
         var encoded = ChooseMessages.newBuilder()
                 .setUserId(command.user().value())
                 .setWithoutPassword(command.withoutPassword());
@@ -247,15 +247,15 @@ public final class UserCodec {
         return encoded.build();
     }
 
-    static SeatCommand decode(ChooseMessages command) {
-        return new SeatCommand.ChooseMessages(
+    static LibraryCommand decode(ChooseMessages command) {
+        return new LibraryCommand.ChooseMessages(
                 new UserId(command.getUserId()),
-                NamedFieldCodec.read(ProfileField.WRITING, command),
+                NamedFieldCodec.read(ProfileField.MESSAGE_SETTINGS, command),
                 command.getWithoutPassword(),
                 command.hasPageLanguage() ? Optional.of(command.getPageLanguage()) : Optional.empty());
     }
 
-    static MarkAddress encode(SeatCommand.MarkAddress command) {
+    static MarkAddress encode(LibraryCommand.MarkAddress command) {
         return MarkAddress.newBuilder()
                 .setUserId(command.user().value())
                 .setEmail(command.email())
@@ -263,11 +263,12 @@ public final class UserCodec {
                 .build();
     }
 
-    static SeatCommand decode(MarkAddress command) {
-        return new SeatCommand.MarkAddress(new UserId(command.getUserId()), command.getEmail(), command.getBounces());
+    static LibraryCommand decode(MarkAddress command) {
+        return new LibraryCommand.MarkAddress(
+                new UserId(command.getUserId()), command.getEmail(), command.getBounces());
     }
 
-    static SetCode encode(SeatCommand.SetCode command) {
+    static SetCode encode(LibraryCommand.SetCode command) {
         return SetCode.newBuilder()
                 .setUserId(command.user().value())
                 .setCodeHash(command.codeHash())
@@ -275,11 +276,11 @@ public final class UserCodec {
                 .build();
     }
 
-    static SeatCommand decode(SetCode command) {
-        return new SeatCommand.SetCode(new UserId(command.getUserId()), command.getCodeHash(), command.getDays());
+    static LibraryCommand decode(SetCode command) {
+        return new LibraryCommand.SetCode(new UserId(command.getUserId()), command.getCodeHash(), command.getDays());
     }
 
-    static ImportUsers encode(SeatCommand.ImportUsers command) {
+    static ImportUsers encode(LibraryCommand.ImportUsers command) {
         var list = ImportUsers.newBuilder().setCodeDays(command.codeDays());
         command.users()
                 .forEach(row -> list.addUsers(ImportedUser.newBuilder()
@@ -289,16 +290,16 @@ public final class UserCodec {
         return list.build();
     }
 
-    static SeatCommand decode(ImportUsers command) {
-        return new SeatCommand.ImportUsers(
+    static LibraryCommand decode(ImportUsers command) {
+        return new LibraryCommand.ImportUsers(
                 command.getUsersList().stream()
-                        .map(row ->
-                                new SeatCommand.UserRow(row.getStudentId(), change(row.getChange()), row.getCodeHash()))
+                        .map(row -> new LibraryCommand.UserRow(
+                                row.getStudentId(), decodeChange(row.getChange()), row.getCodeHash()))
                         .toList(),
                 command.getCodeDays());
     }
 
-    static SeatCommand decode(SetTerms command) {
+    static LibraryCommand decode(SetTerms command) {
         return new PrivacyCommand.SetTerms(
                 command.getText(),
                 command.getUrl(),
@@ -306,15 +307,15 @@ public final class UserCodec {
                 new TreeMap<>(command.getTranslationsMap()));
     }
 
-    static SeatCommand decode(AcceptTranslatedTerms command) {
+    static LibraryCommand decode(AcceptTranslatedTerms command) {
         return new PrivacyCommand.AcceptTerms(command.getVersion(), command.getLanguage());
     }
 
-    static SeatCommand decode(EndSession command) {
+    static LibraryCommand decode(EndSession command) {
         return new PrivacyCommand.EndSession(
                 new UserId(command.getUserId()),
                 Micros.toInstant(command.getSignIn()),
-                ValueCodec.optional(command.hasUntil(), command.getUntil()));
+                ValueCodec.optionalInstant(command.hasUntil(), command.getUntil()));
     }
 
     static Command.Builder put(Command.Builder target, PrivacyCommand command) {

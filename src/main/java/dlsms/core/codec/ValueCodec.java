@@ -1,12 +1,12 @@
 package dlsms.core.codec;
 
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.ClusterRecord;
 import dlsms.wire.command.Found;
 import java.time.Instant;
@@ -31,7 +31,7 @@ public final class ValueCodec {
     public static dlsms.wire.command.Actor encode(Actor actor) {
         return dlsms.wire.command.Actor.newBuilder()
                 .setUserId(actor.user().value())
-                .setStaff(actor.staff())
+                .setStaff(actor.isStaff())
                 .setOperator(actor.role() == Role.OPERATOR)
                 .setName(actor.name())
                 .setReason(actor.reason())
@@ -81,7 +81,7 @@ public final class ValueCodec {
     }
 
     /** Decodes an optional time stamp. */
-    public static Optional<Instant> optional(boolean present, long micros) {
+    public static Optional<Instant> optionalInstant(boolean present, long micros) {
         return present ? Optional.of(Micros.toInstant(micros)) : Optional.empty();
     }
 }

@@ -1,13 +1,13 @@
 package dlsms.core.codec;
 
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Offer;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.wire.command.JoinWaitlist;
 import dlsms.wire.command.StoredNeeds;
 import dlsms.wire.command.WaitlistRecord;
@@ -35,11 +35,11 @@ final class WaitlistCodec {
                         .setSlot(ValueCodec.encode(offer.slot()))
                         .setUntil(Micros.of(offer.until()))
                         .setHeld(offer.held())));
-        entry.needs()
+        entry.requirements()
                 .ifPresent(needs -> record.getNeedsBuilder()
                         .addAllFeatures(needs.features())
                         .setPeople(needs.people())
-                        .setRooms(needs.rooms()));
+                        .setRooms(needs.acceptsRooms()));
         return record.build();
     }
 
@@ -49,10 +49,10 @@ final class WaitlistCodec {
                 new UserId(entry.getUserId()),
                 SeatCodec.optionalSeat(entry.getSeatId()),
                 entry.getBranch(),
-                ValueCodec.optional(entry.hasDesired(), entry.getDesired()),
-                ValueCodec.optional(entry.hasEnd(), entry.getEnd()),
+                ValueCodec.optionalInstant(entry.hasDesired(), entry.getDesired()),
+                ValueCodec.optionalInstant(entry.hasEnd(), entry.getEnd()),
                 Micros.toInstant(entry.getCreated()),
-                ValueCodec.optional(entry.hasNotified(), entry.getNotified()),
+                ValueCodec.optionalInstant(entry.hasNotified(), entry.getNotified()),
                 entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(),
                 entry.getArea(),
                 entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty());
@@ -66,11 +66,11 @@ final class WaitlistCodec {
                 offer.getHeld());
     }
 
-    private static SeatNeeds decode(StoredNeeds needs) {
-        return new SeatNeeds(needs.getFeaturesList(), needs.getPeople(), needs.getRooms());
+    private static SeatRequirements decode(StoredNeeds needs) {
+        return new SeatRequirements(needs.getFeaturesList(), needs.getPeople(), needs.getRooms());
     }
 
-    static JoinWaitlist encode(SeatCommand.JoinWaitlist command) {
+    static JoinWaitlist encode(LibraryCommand.JoinWaitlist command) {
         var join = JoinWaitlist.newBuilder()
                 .setUserId(command.user().value())
                 .setSeatId(command.seat().map(SeatId::value).orElse(0))
@@ -81,13 +81,13 @@ final class WaitlistCodec {
         return join.build();
     }
 
-    static SeatCommand decode(JoinWaitlist join) {
-        return new SeatCommand.JoinWaitlist(
+    static LibraryCommand decode(JoinWaitlist join) {
+        return new LibraryCommand.JoinWaitlist(
                 new UserId(join.getUserId()),
                 SeatCodec.optionalSeat(join.getSeatId()),
                 join.getBranch(),
-                ValueCodec.optional(join.hasDesired(), join.getDesired()),
-                ValueCodec.optional(join.hasEnd(), join.getEnd()),
+                ValueCodec.optionalInstant(join.hasDesired(), join.getDesired()),
+                ValueCodec.optionalInstant(join.hasEnd(), join.getEnd()),
                 join.getArea());
     }
 }

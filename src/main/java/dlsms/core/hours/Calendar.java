@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 public final class Calendar {
 
     /** The calendar of a place without opening hours, which is always open. */
-    public static final Calendar ALWAYS = new Calendar(ZoneOffsets.UTC, List.of());
+    public static final Calendar ALWAYS_OPEN = new Calendar(ZoneOffsets.UTC, List.of());
 
     /** The number of days to search for the next opening time. */
-    private static final int SEARCH_DAYS = 100;
+    private static final int SEARCH_DAYS_MAX = 100;
 
-    private static final long MINUTE_MILLIS = 60_000;
+    private static final long MILLIS_PER_MINUTE = 60_000;
 
-    private static final long DAY_SECONDS = 86_400;
+    private static final long SECONDS_PER_DAY = 86_400;
 
     /** The day cache's size. Users seldom reserve more days ahead than this. */
     private static final int CACHED_DAYS = 64;
 
     private final ZoneOffsets zone;
-    private final List<Hours> nearestFirst;
+    private final List<Hours> narrowestFirst;
 
     // The cache of computed days. It needs no lock, because entries are immutable and all threads compute equal values.
     private final Day[] cachedDays = new Day[CACHED_DAYS];
@@ -36,11 +36,11 @@ public final class Calendar {
     /** A local day, numbered by epoch day, with the opening periods that start on it, in order. */
     private record Day(long number, LocalDate date, Instant begin, Span[] spans) {}
 
-    /** @param nearestFirst the place's own opening hours, followed by those of the enclosing places */
-    public Calendar(ZoneOffsets zone, List<Hours> nearestFirst) {
+    /** @param narrowestFirst the place's own opening hours, followed by those of the enclosing places */
+    public Calendar(ZoneOffsets zone, List<Hours> narrowestFirst) {
         this.zone = zone;
-        this.nearestFirst =
-                nearestFirst.stream().filter(hours -> !hours.isEmpty()).toList();
+        this.narrowestFirst =
+                narrowestFirst.stream().filter(hours -> !hours.isEmpty()).toList();
     }
 
     public ZoneOffsets zone() {
@@ -49,7 +49,7 @@ public final class Calendar {
 
     /** Returns whether no opening hours are set. */
     public boolean isAlwaysOpen() {
-        return nearestFirst.isEmpty();
+        return narrowestFirst.isEmpty();
     }
 
     /** Returns the local date of {@code moment}. */
@@ -58,8 +58,8 @@ public final class Calendar {
     }
 
     /** Returns the moment at which a local day begins. */
-    public Instant begin(LocalDate day) {
-        return numbered(day.toEpochDay()).begin();
+    public Instant startOfDay(LocalDate day) {
+        return dayOfEpoch(day.toEpochDay()).begin();
     }
 
     /**
@@ -68,7 +68,7 @@ public final class Calendar {
      */
     public LocalDate openingDay(Instant moment) {
         Day day = dayOf(moment);
-        Day before = numbered(day.number() - 1);
+        Day before = dayOfEpoch(day.number() - 1);
         for (Span span : before.spans()) {
             if (span.until().isAfter(moment) && !isAlwaysOpen()) {
                 return before.date();
@@ -78,9 +78,9 @@ public final class Calendar {
     }
 
     /** Returns when a business day begins: at midnight, or later if the day before stays open past midnight. */
-    public Instant beginOfOpeningDay(LocalDate day) {
-        Instant begin = begin(day);
-        return isAlwaysOpen() ? begin : latestEnd(numbered(day.toEpochDay() - 1), begin, begin);
+    public Instant startOfOpeningDay(LocalDate day) {
+        Instant begin = startOfDay(day);
+        return isAlwaysOpen() ? begin : latestEnd(dayOfEpoch(day.toEpochDay() - 1), begin, begin);
     }
 
     /**
@@ -91,24 +91,24 @@ public final class Calendar {
         long step = Duration.ofMinutes(minutes).toMillis();
         Instant next = moment;
         while (millisOfDay(next) % step != 0) { // the offset may change at any minute
-            next = next.plusMillis(MINUTE_MILLIS - millisOfDay(next) % MINUTE_MILLIS)
+            next = next.plusMillis(MILLIS_PER_MINUTE - millisOfDay(next) % MILLIS_PER_MINUTE)
                     .truncatedTo(ChronoUnit.MILLIS);
         }
         return next;
     }
 
     private long millisOfDay(Instant moment) {
-        return Math.floorMod(zone.localSecond(moment), DAY_SECONDS) * 1_000 + moment.getNano() / 1_000_000;
+        return Math.floorMod(zone.localSecond(moment), SECONDS_PER_DAY) * 1_000 + moment.getNano() / 1_000_000;
     }
 
     /** Returns the wall-clock duration, in which a day has 24 hours even if daylight saving time begins or ends. */
-    public Duration onTheWall(Instant from, Instant until) {
-        return Duration.between(zone.local(from), zone.local(until));
+    public Duration wallClockDuration(Instant from, Instant until) {
+        return Duration.between(zone.toLocal(from), zone.toLocal(until));
     }
 
     /** Returns the day's special opening hours, if it has any. */
-    public Optional<SpecialDay> special(LocalDate day) {
-        return nearestFirst.stream()
+    public Optional<SpecialDay> specialDay(LocalDate day) {
+        return narrowestFirst.stream()
                 .flatMap(hours -> hours.special(day).stream())
                 .findFirst();
     }
@@ -117,11 +117,11 @@ public final class Calendar {
      * Returns the opening periods that start on a day, in order. Special days override weekly hours, and within each
      * kind the narrowest scope wins.
      */
-    public List<OpenSpan> open(LocalDate day) {
-        return OpenSpan.inOrder(special(day)
+    public List<OpenSpan> openSpans(LocalDate day) {
+        return OpenSpan.sorted(specialDay(day)
                 .map(SpecialDay::open)
-                .or(() -> nearestFirst.stream()
-                        .flatMap(hours -> hours.usually(day).stream())
+                .or(() -> narrowestFirst.stream()
+                        .flatMap(hours -> hours.regularSpans(day).stream())
                         .findFirst())
                 .orElse(List.of(OpenSpan.WHOLE_DAY)));
     }
@@ -129,22 +129,22 @@ public final class Calendar {
     /**
      * Returns when the place next closes, or {@code moment} itself if it is already closed.
      *
-     * @param enough the time at which the search stops
+     * @param limit the time at which the search stops
      */
-    public Instant openUntil(Instant moment, Instant enough) {
+    public Instant openUntil(Instant moment, Instant limit) {
         if (isAlwaysOpen()) {
-            return enough;
+            return limit;
         }
         Instant until = moment;
-        while (until.isBefore(enough)) {
+        while (until.isBefore(limit)) {
             Day day = dayOf(until);
-            Instant end = latestEnd(day, until, latestEnd(numbered(day.number() - 1), until, until));
+            Instant end = latestEnd(day, until, latestEnd(dayOfEpoch(day.number() - 1), until, until));
             if (end.equals(until)) {
                 return until;
             }
             until = end;
         }
-        return enough;
+        return limit;
     }
 
     /**
@@ -164,12 +164,12 @@ public final class Calendar {
      * Returns the first moment at or after {@code start} from which the place stays open for {@code length}, or empty
      * if there is no such moment in the next few months.
      */
-    public Optional<Instant> openFor(Duration length, Instant start) {
+    public Optional<Instant> nextOpenFor(Duration length, Instant start) {
         Optional<Instant> from = Optional.of(start);
         while (from.isPresent()
                 && openUntil(from.get(), from.get().plus(length))
                         .isBefore(from.get().plus(length))) {
-            from = nextOpening(from.get()).filter(next -> next.isBefore(start.plus(Duration.ofDays(SEARCH_DAYS))));
+            from = nextOpening(from.get()).filter(next -> next.isBefore(start.plus(Duration.ofDays(SEARCH_DAYS_MAX))));
         }
         return from;
     }
@@ -182,31 +182,31 @@ public final class Calendar {
         return isAlwaysOpen()
                 ? Optional.empty()
                 : Stream.iterate(day, next -> next.plusDays(1))
-                        .limit(SEARCH_DAYS)
-                        .flatMap(each -> Stream.of(numbered(each.toEpochDay()).spans()))
+                        .limit(SEARCH_DAYS_MAX)
+                        .flatMap(each -> Stream.of(dayOfEpoch(each.toEpochDay()).spans()))
                         .map(Span::from)
                         .filter(from -> from.isAfter(moment))
                         .findFirst();
     }
 
     private Day dayOf(Instant moment) {
-        return numbered(Math.floorDiv(zone.localSecond(moment), DAY_SECONDS));
+        return dayOfEpoch(Math.floorDiv(zone.localSecond(moment), SECONDS_PER_DAY));
     }
 
-    private Day numbered(long number) {
-        int place = Math.floorMod(number, CACHED_DAYS);
-        Day day = cachedDays[place];
+    private Day dayOfEpoch(long number) {
+        int cacheIndex = Math.floorMod(number, CACHED_DAYS);
+        Day day = cachedDays[cacheIndex];
         if (day == null || day.number() != number) {
             LocalDate date = LocalDate.ofEpochDay(number);
-            day = new Day(number, date, zone.instant(date, 0), spansOf(date).toArray(Span[]::new));
-            cachedDays[place] = day;
+            day = new Day(number, date, zone.toInstant(date, 0), spansOf(date).toArray(Span[]::new));
+            cachedDays[cacheIndex] = day;
         }
         return day;
     }
 
     private Stream<Span> spansOf(LocalDate day) {
-        return open(day).stream()
-                .map(span -> new Span(span.begin(day, zone), span.end(day, zone)))
+        return openSpans(day).stream()
+                .map(span -> new Span(span.start(day, zone), span.end(day, zone)))
                 .filter(span -> span.from().isBefore(span.until()))
                 .sorted((one, other) -> one.from().compareTo(other.from()));
     }
@@ -217,7 +217,7 @@ public final class Calendar {
     }
 
     /** Converts a moment to local time, for display. */
-    public LocalDateTime local(Instant moment) {
-        return zone.local(moment);
+    public LocalDateTime toLocal(Instant moment) {
+        return zone.toLocal(moment);
     }
 }

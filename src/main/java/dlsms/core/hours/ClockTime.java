@@ -7,27 +7,29 @@ import java.util.regex.Pattern;
 /** Parses and formats times of day such as 8:00, 08:30 and 24:00. */
 public final class ClockTime {
 
-    static final int HOUR = 60;
-    static final int DAY = 24 * HOUR;
+    static final int MINUTES_PER_HOUR = 60;
+    static final int MINUTES_PER_DAY = 24 * MINUTES_PER_HOUR;
 
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,2}):([0-9]{2})");
+    private static final Pattern PATTERN = Pattern.compile("([0-9]{1,2}):([0-9]{2})");
 
     private ClockTime() {}
 
     /** Parses a time of day as minutes after midnight. Returns empty if the input is not a time. */
-    public static OptionalInt minutes(String text) {
-        Matcher time = TIME.matcher(text.strip());
+    public static OptionalInt parseMinutes(String text) {
+        Matcher time = PATTERN.matcher(text.strip());
         if (!time.matches()) {
             return OptionalInt.empty();
         }
-        int minutes = HOUR * Integer.parseInt(time.group(1)) + Integer.parseInt(time.group(2));
-        return Integer.parseInt(time.group(2)) < HOUR && minutes <= DAY ? OptionalInt.of(minutes) : OptionalInt.empty();
+        int minutes = MINUTES_PER_HOUR * Integer.parseInt(time.group(1)) + Integer.parseInt(time.group(2));
+        return Integer.parseInt(time.group(2)) < MINUTES_PER_HOUR && minutes <= MINUTES_PER_DAY
+                ? OptionalInt.of(minutes)
+                : OptionalInt.empty();
     }
 
     /** Formats minutes after midnight as a time such as 08:00. Values past 24:00 wrap around to the next day. */
-    public static String text(int minutes) {
-        int shown = minutes > DAY ? minutes - DAY : minutes;
-        return twoDigits(shown / HOUR) + ":" + twoDigits(shown % HOUR);
+    public static String format(int minutes) {
+        int shown = minutes > MINUTES_PER_DAY ? minutes - MINUTES_PER_DAY : minutes;
+        return twoDigits(shown / MINUTES_PER_HOUR) + ":" + twoDigits(shown % MINUTES_PER_HOUR);
     }
 
     private static String twoDigits(int number) {

@@ -29,7 +29,7 @@ public record Hours(SortedMap<DayOfWeek, List<OpenSpan>> week, SortedMap<LocalDa
     }
 
     /** Returns the regular opening times of a day, or empty if they are inherited from the enclosing scope. */
-    Optional<List<OpenSpan>> usually(LocalDate day) {
+    Optional<List<OpenSpan>> regularSpans(LocalDate day) {
         return week.isEmpty() ? Optional.empty() : Optional.of(week.getOrDefault(day.getDayOfWeek(), List.of()));
     }
 

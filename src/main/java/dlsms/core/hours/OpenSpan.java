@@ -14,11 +14,14 @@ import java.util.stream.Stream;
  */
 public record OpenSpan(int from, int until) {
 
-    static final OpenSpan WHOLE_DAY = new OpenSpan(0, ClockTime.DAY);
+    static final OpenSpan WHOLE_DAY = new OpenSpan(0, ClockTime.MINUTES_PER_DAY);
 
     /** @throws IllegalArgumentException if the span is empty, begins on another day or lasts longer than a day */
     public OpenSpan {
-        if (from < 0 || from >= ClockTime.DAY || until <= from || until > from + ClockTime.DAY) {
+        if (from < 0
+                || from >= ClockTime.MINUTES_PER_DAY
+                || until <= from
+                || until > from + ClockTime.MINUTES_PER_DAY) {
             throw new IllegalArgumentException("no time of opening: minutes " + from + " to " + until);
         }
     }
@@ -27,11 +30,11 @@ public record OpenSpan(int from, int until) {
      * Creates an opening period. If {@code closes} is not later than {@code opens}, the period ends on the next day.
      */
     public static OpenSpan of(int opens, int closes) {
-        return new OpenSpan(opens, closes > opens ? closes : closes + ClockTime.DAY);
+        return new OpenSpan(opens, closes > opens ? closes : closes + ClockTime.MINUTES_PER_DAY);
     }
 
     /** Sorts opening times and removes duplicates. */
-    public static List<OpenSpan> inOrder(List<OpenSpan> spans) {
+    public static List<OpenSpan> sorted(List<OpenSpan> spans) {
         return spans.size() < 2 // a fast path, because every reservation calls this
                 ? spans
                 : spans.stream()
@@ -41,23 +44,23 @@ public record OpenSpan(int from, int until) {
     }
 
     /** Merges two lists of opening times into one sorted list without duplicates. */
-    public static List<OpenSpan> both(List<OpenSpan> some, List<OpenSpan> more) {
-        return inOrder(Stream.concat(some.stream(), more.stream()).toList());
+    public static List<OpenSpan> merge(List<OpenSpan> some, List<OpenSpan> more) {
+        return sorted(Stream.concat(some.stream(), more.stream()).toList());
     }
 
     /** Returns the instant at which this period starts on the given day. */
-    public Instant begin(LocalDate day, ZoneOffsets zone) {
-        return zone.instant(day.atStartOfDay().plusMinutes(from));
+    public Instant start(LocalDate day, ZoneOffsets zone) {
+        return zone.toInstant(day.atStartOfDay().plusMinutes(from));
     }
 
     /** Returns the instant at which this period ends, if it starts on the given day. */
     public Instant end(LocalDate day, ZoneOffsets zone) {
-        return zone.instant(day.atStartOfDay().plusMinutes(until));
+        return zone.toInstant(day.atStartOfDay().plusMinutes(until));
     }
 
     /** Returns a string such as 08:00-22:00. */
     @Override
     public String toString() {
-        return ClockTime.text(from) + "-" + ClockTime.text(until);
+        return ClockTime.format(from) + "-" + ClockTime.format(until);
     }
 }

@@ -33,7 +33,7 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
     public record Change(Instant at, int seconds) {}
 
     /** Returns the UTC offset in seconds at an epoch second. Offsets change only at whole seconds. */
-    private int offset(long second) {
+    private int offsetSeconds(long second) {
         int low = 0;
         int high = changes.size() - 1;
         while (low < high) {
@@ -49,11 +49,11 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
 
     /** Returns the moment's epoch second plus the local offset. */
     long localSecond(Instant moment) {
-        return moment.getEpochSecond() + offset(moment.getEpochSecond());
+        return moment.getEpochSecond() + offsetSeconds(moment.getEpochSecond());
     }
 
     /** Converts a moment to local time. */
-    public LocalDateTime local(Instant moment) {
+    public LocalDateTime toLocal(Instant moment) {
         return LocalDateTime.ofEpochSecond(localSecond(moment), moment.getNano(), ZoneOffset.UTC);
     }
 
@@ -61,20 +61,21 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
      * Converts a local time to an instant. An ambiguous time resolves to the earlier instant. A skipped time is moved
      * forward by the length of the gap.
      */
-    public Instant instant(LocalDateTime local) {
-        return instant(local.toEpochSecond(ZoneOffset.UTC)).plusNanos(local.getNano());
+    public Instant toInstant(LocalDateTime local) {
+        return toInstant(local.toEpochSecond(ZoneOffset.UTC)).plusNanos(local.getNano());
     }
 
     /** Converts a local time, given as a day and the minutes after its midnight, to an instant. */
-    public Instant instant(LocalDate day, int minutes) {
-        return instant(day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) + 60L * minutes);
+    public Instant toInstant(LocalDate day, int minutes) {
+        return toInstant(day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) + 60L * minutes);
     }
 
-    private Instant instant(long localSecond) {
-        int before = offset(localSecond - ZoneOffset.MAX.getTotalSeconds());
-        int after = offset(localSecond - ZoneOffset.MIN.getTotalSeconds());
-        boolean isFirst =
-                before == after || offset(localSecond - before) == before || offset(localSecond - after) != after;
+    private Instant toInstant(long localSecond) {
+        int before = offsetSeconds(localSecond - ZoneOffset.MAX.getTotalSeconds());
+        int after = offsetSeconds(localSecond - ZoneOffset.MIN.getTotalSeconds());
+        boolean isFirst = before == after
+                || offsetSeconds(localSecond - before) == before
+                || offsetSeconds(localSecond - after) != after;
         return Instant.ofEpochSecond(localSecond - (isFirst ? before : after));
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 public final class DrawOrder<T> {
 
     private final String number;
-    private final Function<T, Ticket> ticket;
+    private final Function<T, Ticket> ticketOf;
     private final Deque<T> unhashed;
     private final SortedMap<byte[], T> byHash = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -28,14 +28,14 @@ public final class DrawOrder<T> {
      * @param number the public number, in the form that {@link PublicNumber#canonical} returns
      * @param owners the items to order, whose tickets must have distinct codes
      */
-    public DrawOrder(String number, Collection<T> owners, Function<T, Ticket> ticket) {
+    public DrawOrder(String number, Collection<T> owners, Function<T, Ticket> ticketOf) {
         this.number = number;
-        this.ticket = ticket;
+        this.ticketOf = ticketOf;
         this.unhashed = new ArrayDeque<>(owners);
     }
 
-    public static <T> List<T> of(String number, Collection<T> owners, Function<T, Ticket> ticket) {
-        return List.copyOf(new DrawOrder<>(number, owners, ticket).all());
+    public static <T> List<T> of(String number, Collection<T> owners, Function<T, Ticket> ticketOf) {
+        return List.copyOf(new DrawOrder<>(number, owners, ticketOf).all());
     }
 
     public String number() {
@@ -45,14 +45,14 @@ public final class DrawOrder<T> {
     /** Computes about {@code hashesMax} more hashes. Returns whether the order is complete. */
     public boolean advance(int hashesMax) {
         for (int hashes = 0; hashes < hashesMax && !unhashed.isEmpty(); ) {
-            Ticket next = ticket.apply(unhashed.getFirst());
-            byHash.put(smallest(next), unhashed.removeFirst());
+            Ticket next = ticketOf.apply(unhashed.getFirst());
+            byHash.put(smallestHash(next), unhashed.removeFirst());
             hashes += next.weight();
         }
         return unhashed.isEmpty();
     }
 
-    private byte[] smallest(Ticket next) {
+    private byte[] smallestHash(Ticket next) {
         return IntStream.rangeClosed(1, next.weight())
                 .mapToObj(copy -> Sha256.of(number + " " + next.code() + " " + copy))
                 .min(Arrays::compareUnsigned)

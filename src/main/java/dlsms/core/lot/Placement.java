@@ -24,7 +24,7 @@ public final class Placement {
      *
      * @param claims the claims, in draw order
      */
-    public static int[] fill(List<Claim> claims, Collection<Integer> freePlaces) {
+    public static int[] assign(List<Claim> claims, Collection<Integer> freePlaces) {
         int[] places = claims.stream().mapToInt(Claim::place).toArray();
         var free = new BitSet();
         freePlaces.forEach(free::set);
@@ -32,13 +32,13 @@ public final class Placement {
         int at = 0;
         while (at < places.length && !free.isEmpty()) {
             int old = places[at];
-            places[at] = best(claims.get(at).ticket(), old, free, missed);
+            places[at] = bestPlace(claims.get(at).ticket(), old, free, missed);
             free.clear(places[at]);
-            boolean hasLeftOne = old != NONE && places[at] != old;
-            if (hasLeftOne) {
+            boolean hasVacated = old != NONE && places[at] != old;
+            if (hasVacated) {
                 free.set(old);
             }
-            if (hasLeftOne && missed.get(old)) {
+            if (hasVacated && missed.get(old)) {
                 missed.clear();
                 at = 0;
             } else {
@@ -49,12 +49,12 @@ public final class Placement {
     }
 
     /** Returns the best available place for the ticket, and adds the places that it ranks higher to {@code missed}. */
-    private static int best(Ticket ticket, int own, BitSet free, BitSet missed) {
-        for (int wish : ticket.wishes()) {
-            if (wish == own || free.get(wish)) {
-                return wish;
+    private static int bestPlace(Ticket ticket, int own, BitSet free, BitSet missed) {
+        for (int preference : ticket.wishes()) {
+            if (preference == own || free.get(preference)) {
+                return preference;
             }
-            missed.set(wish);
+            missed.set(preference);
         }
         return own == NONE && ticket.anyOther() ? free.nextSetBit(0) : own;
     }

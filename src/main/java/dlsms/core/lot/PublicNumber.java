@@ -24,10 +24,10 @@ public record PublicNumber(String name, String url, Instant time, int count) {
 
     public static final int COUNT_MAX = 20;
 
-    private static final Pattern DRAND_ANSWER = Pattern.compile("\"randomness\" ?: ?\"([^\"]*)\"");
+    private static final Pattern DRAND_RESPONSE = Pattern.compile("\"randomness\" ?: ?\"([^\"]*)\"");
     private static final Pattern HEXADECIMAL = Pattern.compile("(?:0x)?([0-9a-f]{64})");
-    private static final Pattern BETWEEN = Pattern.compile("[ ,;.|/+、·•\\p{Pd}]+");
-    private static final Pattern WHOLE = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern SEPARATOR = Pattern.compile("[ ,;.|/+、·•\\p{Pd}]+");
+    private static final Pattern INTEGER = Pattern.compile("[0-9]{1,18}");
 
     /**
      * Returns the canonical form of a pasted number, or empty if it has the wrong format. If several spellings were
@@ -38,19 +38,19 @@ public record PublicNumber(String name, String url, Instant time, int count) {
                 .replaceAll("\\p{Cf}", "")
                 .replaceAll("[\\s\\p{Z}]+", " ")
                 .toLowerCase(Locale.ROOT);
-        return count == 0 ? hexadecimal(text) : wholeNumbers(text);
+        return count == 0 ? parseHexadecimal(text) : parseIntegers(text);
     }
 
-    private static Optional<String> hexadecimal(String text) {
-        Matcher answer = DRAND_ANSWER.matcher(text);
-        Matcher digits = HEXADECIMAL.matcher((answer.find() ? answer.group(1) : text).replaceAll("[ \"]", ""));
+    private static Optional<String> parseHexadecimal(String text) {
+        Matcher response = DRAND_RESPONSE.matcher(text);
+        Matcher digits = HEXADECIMAL.matcher((response.find() ? response.group(1) : text).replaceAll("[ \"]", ""));
         return digits.matches() ? Optional.of(digits.group(1)) : Optional.empty();
     }
 
-    private Optional<String> wholeNumbers(String text) {
+    private Optional<String> parseIntegers(String text) {
         List<String> parts =
-                BETWEEN.splitAsStream(text).filter(part -> !part.isEmpty()).toList();
-        if (parts.size() != count || !parts.stream().allMatch(WHOLE.asMatchPredicate())) {
+                SEPARATOR.splitAsStream(text).filter(part -> !part.isEmpty()).toList();
+        if (parts.size() != count || !parts.stream().allMatch(INTEGER.asMatchPredicate())) {
             return Optional.empty();
         }
         return Optional.of(

@@ -12,14 +12,16 @@ import java.util.function.ToIntFunction;
  */
 public final class SeededOrder {
 
-    private record Ranked<T>(int priority, long lot, long ownLot, T item) implements Comparable<Ranked<T>> {
+    private record Ranked<T>(int priority, long groupKey, long itemKey, T item) implements Comparable<Ranked<T>> {
 
         @Override
         public int compareTo(Ranked<T> other) {
             if (priority != other.priority) {
                 return Integer.compare(other.priority, priority);
             }
-            return lot == other.lot ? Long.compare(ownLot, other.ownLot) : Long.compare(lot, other.lot);
+            return groupKey == other.groupKey
+                    ? Long.compare(itemKey, other.itemKey)
+                    : Long.compare(groupKey, other.groupKey);
         }
     }
 

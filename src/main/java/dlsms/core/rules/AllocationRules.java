@@ -1,22 +1,22 @@
 package dlsms.core.rules;
 
 import dlsms.core.lot.PublicNumber;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Allocation.PlaceChange.Kind;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Allocation.PlaceChange.Kind;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Application;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class AllocationRules {
 
     /** The maximum number of unconfirmed entries of the draw's public number. The draw needs two that agree. */
-    private static final int ENTRIES_MAX = 10;
+    private static final int NUMBER_ENTRIES_MAX = 10;
 
     private final Policy policy;
 
@@ -39,7 +39,7 @@ final class AllocationRules {
         var draft = new LoanDraft(context);
         return switch (command) {
             case AllocationCommand.Announce announce -> announce(draft, announce);
-            case AllocationCommand.OfAllocation one ->
+            case AllocationCommand.AllocationScoped one ->
                 draft.book()
                         .allocation(one.allocation())
                         .map(found -> found.isRunning(draft.now())
@@ -49,20 +49,20 @@ final class AllocationRules {
         };
     }
 
-    private static Decision decide(LoanDraft draft, Allocation allocation, AllocationCommand.OfAllocation command) {
+    private static Decision decide(LoanDraft draft, Allocation allocation, AllocationCommand.AllocationScoped command) {
         return switch (command) {
             case AllocationCommand.Apply apply -> ApplicationRules.apply(draft, allocation, apply);
             case AllocationCommand.Withdraw withdraw -> ApplicationRules.withdraw(draft, allocation);
             case AllocationCommand.Accept accept -> ApplicationRules.accept(draft, allocation, accept);
-            case AllocationCommand.EnterNumber enter -> enter(draft, allocation, enter);
-            case AllocationCommand.TakeOut take -> withReason(draft, () -> takeOut(draft, allocation, take));
+            case AllocationCommand.EnterNumber enter -> enterNumber(draft, allocation, enter);
+            case AllocationCommand.TakeOut take -> requireReason(draft, () -> takeOut(draft, allocation, take));
             case AllocationCommand.RemoveTicket remove ->
-                withReason(draft, () -> remove(draft, allocation, remove.code()));
-            case AllocationCommand.CancelAllocation cancel -> withReason(draft, () -> cancel(draft, allocation));
+                requireReason(draft, () -> removeTicket(draft, allocation, remove.code()));
+            case AllocationCommand.CancelAllocation cancel -> requireReason(draft, () -> cancel(draft, allocation));
         };
     }
 
-    private static Decision withReason(LoanDraft draft, Supplier<Decision> decide) {
+    private static Decision requireReason(LoanDraft draft, Supplier<Decision> decide) {
         return draft.context().actor().reason().isBlank()
                 ? Decision.of(Refusal.REASON_NEEDED.rejected())
                 : decide.get();
@@ -78,57 +78,59 @@ final class AllocationRules {
         }
         Slot period = LoanRules.slot(draft.context(), terms.branch(), terms.days());
         for (int number : terms.places()) {
-            Optional<Outcome.Rejected> refused = draft.book()
+            Optional<Outcome.Rejected> refusal = draft.book()
                     .place(number)
                     .filter(place -> place.branch().equals(terms.branch()))
-                    .map(place -> draft.refuses(place, period))
+                    .map(place -> draft.checkLendable(place, period))
                     .orElseGet(() -> Optional.of(Refusal.LOAN_PLACE_UNKNOWN.rejected()));
-            if (refused.isPresent()) {
-                return Decision.of(refused.get());
+            if (refusal.isPresent()) {
+                return Decision.of(refusal.get());
             }
         }
         int number = LoanBook.nextNumber(draft.book().allocations());
         var allocation = new Allocation(
                 number, terms, period, draft.now(), DrawProgress.NONE, List.of(), Optional.empty(), false);
-        terms.places().forEach(draft::touch);
-        return draft.done(draft.add(Cause.ALLOCATION_ANNOUNCED, allocation), command.cancelReservations(), policy);
+        terms.places().forEach(draft::markPlaceChanged);
+        return draft.toDecision(
+                draft.add(Cause.ALLOCATION_ANNOUNCED, allocation), command.cancelReservations(), policy);
     }
 
-    private static Decision enter(LoanDraft draft, Allocation allocation, AllocationCommand.EnterNumber command) {
+    private static Decision enterNumber(LoanDraft draft, Allocation allocation, AllocationCommand.EnterNumber command) {
         PublicNumber source = allocation.numberAt(draft.now());
-        String form = source.count() == 0 ? "64 hexadecimal digits" : source.count() + " whole numbers";
-        return refusesEntry(draft, allocation, command.substitute())
+        String format = source.count() == 0 ? "64 hexadecimal digits" : source.count() + " whole numbers";
+        return checkNumberEntry(draft, allocation, command.substitute())
                 .map(Decision::of)
-                .or(() -> source.canonical(command.pasted()).map(number -> enter(draft, allocation, number)))
-                .orElseGet(() -> Decision.of(Refusal.NUMBER_MALFORMED.rejected("form", form)));
+                .or(() -> source.canonical(command.input()).map(number -> enterNumber(draft, allocation, number)))
+                .orElseGet(() -> Decision.of(Refusal.NUMBER_MALFORMED.rejected("form", format)));
     }
 
-    private static Optional<Outcome.Rejected> refusesEntry(LoanDraft draft, Allocation allocation, boolean substitute) {
+    private static Optional<Outcome.Rejected> checkNumberEntry(
+            LoanDraft draft, Allocation allocation, boolean substitute) {
         AllocationTerms terms = allocation.terms();
-        Instant exists = (substitute ? terms.substitute() : terms.number()).time();
+        Instant publishedAt = (substitute ? terms.substitute() : terms.number()).time();
         // API keys are refused, because one staff member could create one and then count as two people.
         if (draft.context()
                 .state()
                 .user(draft.context().actor().user())
-                .filter(user -> !OwnIds.isProgram(user.studentId()))
+                .filter(user -> !MachineAccountIds.isProgram(user.studentId()))
                 .isEmpty()) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
         if (allocation.isDrawn()) {
             return Optional.of(Refusal.ALREADY_DRAWN.rejected());
         }
-        if (!allocation.makesOffers(draft.now()) || allocation.isFrozenAfter(terms.substitute())) {
+        if (!allocation.canMakeOffers(draft.now()) || allocation.isFrozenAfter(terms.substitute())) {
             return Optional.of(Refusal.ALLOCATION_OVER.rejected());
         }
-        if (draft.now().isBefore(exists) || allocation.draw().freeze().isEmpty()) {
-            return Optional.of(Refusal.NUMBER_TOO_EARLY.rejected().from(exists));
+        if (draft.now().isBefore(publishedAt) || allocation.draw().freeze().isEmpty()) {
+            return Optional.of(Refusal.NUMBER_TOO_EARLY.rejected().retryableFrom(publishedAt));
         }
-        return !substitute && allocation.isSubstituted(draft.now())
+        return !substitute && allocation.usesFallbackNumber(draft.now())
                 ? Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected())
                 : Optional.empty();
     }
 
-    private static Decision enter(LoanDraft draft, Allocation allocation, String number) {
+    private static Decision enterNumber(LoanDraft draft, Allocation allocation, String number) {
         UserId by = draft.context().actor().user();
         List<DrawProgress.Entry> others = allocation.entriesAt(draft.now()).stream()
                 .filter(entry -> !entry.by().equals(by))
@@ -138,58 +140,58 @@ final class AllocationRules {
             draft.change(
                     Cause.ALLOCATION_DRAWN,
                     allocation,
-                    allocation.with(allocation.draw().drawnBy(drawn)));
-            new Line(draft, allocation.number()).round();
+                    allocation.with(allocation.draw().withDrawn(drawn)));
+            new AllocationQueue(draft, allocation.number()).runRound();
         } else {
             List<DrawProgress.Entry> entries = Stream.concat(
-                            others.stream().skip(Math.max(0, others.size() + 1 - ENTRIES_MAX)),
+                            others.stream().skip(Math.max(0, others.size() + 1 - NUMBER_ENTRIES_MAX)),
                             Stream.of(new DrawProgress.Entry(by, number, draft.now())))
                     .toList();
             draft.change(
                     Cause.NUMBER_ENTERED,
                     allocation,
-                    allocation.with(allocation.draw().entered(entries, !others.isEmpty())));
+                    allocation.with(allocation.draw().withEntries(entries, !others.isEmpty())));
         }
-        return draft.done(draft.allocation(allocation.number()));
+        return draft.toDecision(draft.allocation(allocation.number()));
     }
 
     private static Decision takeOut(LoanDraft draft, Allocation allocation, AllocationCommand.TakeOut command) {
-        if (!allocation.terms().has(command.place())) {
+        if (!allocation.terms().hasPlace(command.place())) {
             return Decision.of(Refusal.NOT_IN_ALLOCATION.rejected());
         }
-        if (allocation.whyOut(command.place()).isPresent() == command.out()) {
-            return draft.done(allocation);
+        if (allocation.removalReason(command.place()).isPresent() == command.out()) {
+            return draft.toDecision(allocation);
         }
-        if (allocation.changes().size() >= LoanLimits.CHOSEN_CHANGES_MAX) {
-            return Decision.of(Refusal.limitReached("chosenChangesMax", LoanLimits.CHOSEN_CHANGES_MAX));
+        if (allocation.changes().size() >= LoanLimits.MANUAL_PLACE_CHANGES_MAX) {
+            return Decision.of(Refusal.limitReached("chosenChangesMax", LoanLimits.MANUAL_PLACE_CHANGES_MAX));
         }
         LoanPlace place = draft.book().place(command.place()).orElseThrow();
-        Optional<Outcome.Rejected> refused =
-                command.out() ? Optional.empty() : draft.refusesOrReserved(place, allocation.period());
-        return refused.map(Decision::of).orElseGet(() -> {
-            var line = new Line(draft, allocation.number());
-            line.change(command.out() ? Kind.TAKEN_OUT : Kind.PUT_BACK, place.number());
-            return draft.done(line.allocation());
+        Optional<Outcome.Rejected> refusal =
+                command.out() ? Optional.empty() : draft.checkLendableAndUnreserved(place, allocation.period());
+        return refusal.map(Decision::of).orElseGet(() -> {
+            var queue = new AllocationQueue(draft, allocation.number());
+            queue.changePlace(command.out() ? Kind.TAKEN_OUT : Kind.PUT_BACK, place.number());
+            return draft.toDecision(queue.allocation());
         });
     }
 
-    private static Decision remove(LoanDraft draft, Allocation allocation, String code) {
+    private static Decision removeTicket(LoanDraft draft, Allocation allocation, String code) {
         if (!allocation.isDrawn()) {
             return Decision.of(Refusal.NOT_DRAWN_YET.rejected());
         }
-        var line = new Line(draft, allocation.number());
+        var queue = new AllocationQueue(draft, allocation.number());
         return draft.book()
                 .applications(allocation.number())
-                .withCode(code)
+                .byCode(code)
                 .map(application -> {
                     if (!application.hasLeft()) {
-                        line.leave(
+                        queue.leave(
                                 application,
                                 Application.Why.REMOVED,
                                 draft.context().actor().reason());
-                        line.round();
+                        queue.runRound();
                     }
-                    return draft.done(draft.current(application));
+                    return draft.toDecision(draft.current(application));
                 })
                 .orElseGet(() -> Decision.of(Refusal.APPLICATION_UNKNOWN.rejected()));
     }
@@ -197,7 +199,7 @@ final class AllocationRules {
     private static Decision cancel(LoanDraft draft, Allocation allocation) {
         var cancellation =
                 new Allocation.Cancellation(draft.now(), draft.context().actor().reason());
-        allocation.terms().places().forEach(draft::touch);
-        return draft.done(draft.change(Cause.ALLOCATION_CANCELLED, allocation, allocation.with(cancellation)));
+        allocation.terms().places().forEach(draft::markPlaceChanged);
+        return draft.toDecision(draft.change(Cause.ALLOCATION_CANCELLED, allocation, allocation.with(cancellation)));
     }
 }

@@ -1,19 +1,19 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.LibraryCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
-/** Reserves the best seats that fit a wish, for {@link SeatCommand.ReserveAny} and for the daily draw. */
+/** Reserves the best seats that fit a wish, for {@link LibraryCommand.ReserveAny} and for the daily draw. */
 final class AnySeatRules {
 
     private final ReservationRules reservations;
@@ -31,68 +31,71 @@ final class AnySeatRules {
      */
     record Choice(Decision decision, OptionalInt preference) {}
 
-    Decision reserve(RuleContext context, SeatCommand.ReserveAny command) {
-        if (command.together() < 1 || command.together() > SeatCommand.ReserveAny.TOGETHER_MAX) {
-            return Decision.of(Refusal.limitReached("seatsTogetherMax", SeatCommand.ReserveAny.TOGETHER_MAX));
+    Decision reserve(RuleContext context, LibraryCommand.ReserveAny command) {
+        if (command.together() < 1 || command.together() > LibraryCommand.ReserveAny.ADJACENT_SEATS_MAX) {
+            return Decision.of(Refusal.limitReached("seatsTogetherMax", LibraryCommand.ReserveAny.ADJACENT_SEATS_MAX));
         }
-        return Preferences.resolve(
+        return SeatPreferences.resolve(
                 context,
-                command.wish(),
-                wish -> choose(
+                command.criteria(),
+                criteria -> choose(
                                 context,
-                                new SeatRequest(BookingPath.RESERVE, wish.user(), wish.slot()),
-                                new SeatCommand.ReserveAny(wish, command.together(), command.orWait()))
+                                new SeatRequest(BookingPath.RESERVE, criteria.user(), criteria.slot()),
+                                new LibraryCommand.ReserveAny(criteria, command.together(), command.orWait()))
                         .decision());
     }
 
     /**
-     * Decides a command whose wish {@link Preferences#resolve} has accepted.
+     * Decides a command whose wish {@link SeatPreferences#resolve} has accepted.
      *
-     * @param alone the request for the wish's user and slot, without the party
+     * @param baseRequest the request for the wish's user and slot, without the party
      */
-    Choice choose(RuleContext asked, SeatRequest alone, SeatCommand.ReserveAny command) {
-        SeatWish wish = command.wish();
-        RuleContext context = asked.about(wish.slot());
-        SeatRequest request = alone.with(wish.party());
-        List<Decision> partly = new ArrayList<>();
-        Optional<Choice> found = SeatChooser.first(context, wish, command.together(), seat -> true, candidate -> {
-            Decision made = reserve(context, request, candidate.seats());
-            if (made.outcome() instanceof Outcome.Rejected why) {
-                if (why.item().orElse(1) > 1) {
-                    partly.add(made);
-                }
-                return Optional.empty();
-            }
-            return isMeant(
-                            context,
-                            wish,
-                            wish.preferences().get(candidate.preference()),
-                            candidate.seats().getFirst())
-                    ? Optional.of(new Choice(made, OptionalInt.of(candidate.preference())))
-                    : Optional.empty();
-        });
+    Choice choose(RuleContext baseContext, SeatRequest baseRequest, LibraryCommand.ReserveAny command) {
+        SeatCriteria criteria = command.criteria();
+        RuleContext context = baseContext.forSlot(criteria.slot());
+        SeatRequest request = baseRequest.with(criteria.party());
+        List<Decision> partialRefusals = new ArrayList<>();
+        Optional<Choice> found =
+                SeatChooser.firstResult(context, criteria, command.together(), seat -> true, candidate -> {
+                    Decision decision = reserve(context, request, candidate.seats());
+                    if (decision.outcome() instanceof Outcome.Rejected rejected) {
+                        if (rejected.item().orElse(1) > 1) {
+                            partialRefusals.add(decision);
+                        }
+                        return Optional.empty();
+                    }
+                    return isIntended(
+                                    context,
+                                    criteria,
+                                    criteria.preferences().get(candidate.preference()),
+                                    candidate.seats().getFirst())
+                            ? Optional.of(new Choice(decision, OptionalInt.of(candidate.preference())))
+                            : Optional.empty();
+                });
         // If the rules allow one seat but not the whole group, that refusal is the most informative.
         return found.orElseGet(() -> new Choice(
-                partly.isEmpty() ? withoutSeat(context, request, command) : partly.getFirst(), OptionalInt.empty()));
+                partialRefusals.isEmpty() ? decideWithoutSeat(context, request, command) : partialRefusals.getFirst(),
+                OptionalInt.empty()));
     }
 
     private Decision reserve(RuleContext context, SeatRequest request, List<Seat> seats) {
-        List<SeatCommand.SeatTime> wanted = seats.stream()
-                .map(seat -> new SeatCommand.SeatTime(seat.id(), request.slot()))
+        List<LibraryCommand.SeatTime> wanted = seats.stream()
+                .map(seat -> new LibraryCommand.SeatTime(seat.id(), request.slot()))
                 .toList();
         return reservations.reserveSeveral(
-                context, new SeatCommand.ReserveSeveral(request.user(), wanted, request.party()), request::in);
+                context, new LibraryCommand.ReserveSeveral(request.user(), wanted, request.party()), request::withSlot);
     }
 
     /** Staff are exempt from the rules, but get a seat in a closed or restricted area only by naming the area. */
-    private static boolean isMeant(RuleContext context, SeatWish wish, SeatPreference preference, Seat seat) {
-        return !context.actor().staff()
+    private static boolean isIntended(
+            RuleContext context, SeatCriteria criteria, SeatPreference preference, Seat seat) {
+        return !context.actor().isStaff()
                 || preference.place().equals(Scope.of(seat))
                 || context.calendar(seat)
                                 .isOpen(
-                                        context.fromNow(wish.slot().start()),
-                                        wish.slot().end())
-                        && BookingRuleChecks.wrongGroup(context.rules(seat, wish.user()))
+                                        context.notBeforeNow(criteria.slot().start()),
+                                        criteria.slot().end())
+                        && BookingRuleChecks.checkGroup(context.rules(seat, criteria.user()))
                                 .isEmpty();
     }
 
@@ -100,20 +103,23 @@ final class AnySeatRules {
      * Joins the waitlist for the last preference that the rules allow, or reports that it is full. If they allow none,
      * the refusal is that of the first preference.
      */
-    private Decision withoutSeat(RuleContext context, SeatRequest request, SeatCommand.ReserveAny command) {
-        SeatWish wish = command.wish();
-        Function<Seat, Optional<Outcome.Rejected>> check = seat -> Eligibility.refusedIfFree(context, seat, request)
-                .or(() -> reservations.lost(context, ReservationRules.reservation(context, seat.id(), request)));
+    private Decision decideWithoutSeat(RuleContext context, SeatRequest request, LibraryCommand.ReserveAny command) {
+        SeatCriteria criteria = command.criteria();
+        Function<Seat, Optional<Outcome.Rejected>> check = seat -> Eligibility.checkAssumingFree(context, seat, request)
+                .or(() -> reservations.checkNotOverdue(
+                        context, ReservationRules.newReservation(context, seat.id(), request)));
         Outcome.Rejected full = Refusal.NO_SEAT_FITS.rejected();
-        for (SeatPreference preference : wish.preferences().reversed()) {
-            if (Preferences.areas(context.state(), wish, preference).map(check).anyMatch(Optional::isEmpty)) {
+        for (SeatPreference preference : criteria.preferences().reversed()) {
+            if (SeatPreferences.oneSeatPerArea(context.state(), criteria, preference)
+                    .map(check)
+                    .anyMatch(Optional::isEmpty)) {
                 return command.orWait() && command.together() == 1
-                        ? waitlist.join(context, wish, preference)
+                        ? waitlist.join(context, criteria, preference)
                         : Decision.of(full);
             }
         }
-        return Decision.of(wish.preferences().stream()
-                .flatMap(preference -> Preferences.areas(context.state(), wish, preference))
+        return Decision.of(criteria.preferences().stream()
+                .flatMap(preference -> SeatPreferences.oneSeatPerArea(context.state(), criteria, preference))
                 .findFirst()
                 .flatMap(check)
                 .orElse(full));

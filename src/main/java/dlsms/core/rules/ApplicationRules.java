@@ -1,22 +1,22 @@
 package dlsms.core.rules;
 
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Application.Award;
-import dlsms.core.seat.Application.Status;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.state.Applications;
-import dlsms.core.seat.state.LoanBook;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Application;
+import dlsms.core.model.Application.Award;
+import dlsms.core.model.Application.Status;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.User;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.state.Applications;
+import dlsms.core.model.state.LoanBook;
 import dlsms.engine.hash.Sha256;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -34,32 +34,32 @@ final class ApplicationRules {
         if (user.isEmpty()) {
             return Decision.of(Refusal.USER_UNKNOWN.rejected());
         }
-        if (!allocation.takesApplications(draft.now())) {
+        if (!allocation.acceptsApplications(draft.now())) {
             return Decision.of(Refusal.APPLICATIONS_CLOSED.rejected());
         }
-        if (!command.wishes().stream().allMatch(allocation.terms()::has)) {
+        if (!command.wishes().stream().allMatch(allocation.terms()::hasPlace)) {
             return Decision.of(Refusal.NOT_IN_ALLOCATION.rejected());
         }
         AllocationTerms.Applicants applicants = allocation.terms().applicants();
         var ticket = new Ticket(
                 command.code(), applicants.weightOf(User.groupOf(user)), command.wishes(), command.anyOther());
         return applicants
-                .refuses(user.get())
+                .check(user.get())
                 .map(Decision::of)
-                .orElseGet(() -> own(draft, allocation)
+                .orElseGet(() -> ownApplication(draft, allocation)
                         .map(before -> change(
                                 draft, before, ticket.withCode(before.ticket().code())))
                         .orElseGet(() -> add(draft, allocation, ticket)));
     }
 
-    private static Optional<Application> own(LoanDraft draft, Allocation allocation) {
+    private static Optional<Application> ownApplication(LoanDraft draft, Allocation allocation) {
         return draft.book()
                 .applications(allocation.number())
                 .of(draft.context().actor().user());
     }
 
     private static Decision change(LoanDraft draft, Application before, Ticket ticket) {
-        return draft.done(
+        return draft.toDecision(
                 ticket.equals(before.ticket())
                         ? before
                         : draft.change(Cause.WISHES_CHANGED, before, before.with(ticket)));
@@ -74,7 +74,7 @@ final class ApplicationRules {
             return Decision.of(Refusal.limitReached("applicationsMax", LoanLimits.APPLICATIONS_MAX));
         }
         String code = ticket.code();
-        while (others.withCode(code).isPresent()) {
+        while (others.byCode(code).isPresent()) {
             code = Ticket.code(Sha256.of(code));
         }
         var application = new Application(
@@ -86,14 +86,14 @@ final class ApplicationRules {
                 Award.NONE,
                 List.of(),
                 Optional.empty());
-        return draft.done(draft.add(Cause.APPLIED, application));
+        return draft.toDecision(draft.add(Cause.APPLIED, application));
     }
 
     /**
      * Withdraws an application. After the application period, its ticket stays in the public list, marked as withdrawn.
      */
     static Decision withdraw(LoanDraft draft, Allocation allocation) {
-        Optional<Application> found = own(draft, allocation);
+        Optional<Application> found = ownApplication(draft, allocation);
         if (found.isEmpty()) {
             return Decision.of(Refusal.APPLICATION_UNKNOWN.rejected());
         }
@@ -101,16 +101,16 @@ final class ApplicationRules {
         if (application.status() == Status.ACCEPTED) {
             return Decision.of(Refusal.PLACE_ACCEPTED_ALREADY.rejected());
         }
-        if (allocation.takesApplications(draft.now())) {
+        if (allocation.acceptsApplications(draft.now())) {
             draft.remove(Cause.APPLICATION_WITHDRAWN, application);
         } else if (!application.hasLeft()) {
-            var line = new Line(draft, allocation.number());
-            line.leave(application, Application.Why.DECLINED, "");
+            var queue = new AllocationQueue(draft, allocation.number());
+            queue.leave(application, Application.Why.DECLINED, "");
             if (application.hasPlace()) {
-                line.roundIfAllHaveAnswered();
+                queue.runRoundIfAllAnswered();
             }
         }
-        return draft.done(draft.current(application));
+        return draft.toDecision(draft.current(application));
     }
 
     static Decision accept(LoanDraft draft, Allocation allocation, AllocationCommand.Accept command) {
@@ -132,19 +132,19 @@ final class ApplicationRules {
             return Decision.of(Refusal.NO_OFFER.rejected());
         }
         boolean isNew = found.get().status() == Status.OFFERED;
-        Optional<Outcome.Rejected> full = isNew ? LoanRules.full(draft) : Optional.empty();
+        Optional<Outcome.Rejected> full = isNew ? LoanRules.checkCapacity(draft) : Optional.empty();
         if (full.isPresent()) {
             return Decision.of(full.get());
         }
-        var line = new Line(draft, allocation.number());
+        var queue = new AllocationQueue(draft, allocation.number());
         Application accepted = isNew ? lend(draft, allocation, found.get()) : found.get();
         if (command.keep() || !draft.now().isBefore(allocation.period().start())) {
-            line.keep(accepted);
+            queue.keepPlace(accepted);
         }
         if (isNew) {
-            line.roundIfAllHaveAnswered();
+            queue.runRoundIfAllAnswered();
         }
-        return draft.done(draft.current(accepted));
+        return draft.toDecision(draft.current(accepted));
     }
 
     private static Application lend(LoanDraft draft, Allocation allocation, Application offered) {
@@ -155,12 +155,12 @@ final class ApplicationRules {
                 terms.days().last()));
         var term = new Loan.Term(
                 new RuleTerms.Days(first, terms.days().last()),
-                draft.context().rest(allocation.period()),
+                draft.context().remainder(allocation.period()),
                 terms.extensionDays(),
                 false,
                 Optional.empty());
         int place = offered.award().place();
-        Loan loan = LoanRules.make(draft, place, offered.user(), allocation.number(), term);
+        Loan loan = LoanRules.addLoan(draft, place, offered.user(), allocation.number(), term);
         var award = new Award(place, Optional.empty(), loan.number(), false);
         return draft.change(Cause.PLACE_ACCEPTED, offered, offered.with(Status.ACCEPTED, award));
     }

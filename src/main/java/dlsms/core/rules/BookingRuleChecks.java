@@ -1,26 +1,26 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleText;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.LiveReservation;
-import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Rights;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTextFormat;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -35,44 +35,44 @@ public final class BookingRuleChecks {
     private BookingRuleChecks() {}
 
     /** Replaces all rules of one scope, period and choice of weekdays. */
-    static Decision set(RuleContext context, SeatCommand.SetBookingRules command) {
-        return context.at(command.scope(), scope -> set(context, command, scope));
+    static Decision setRules(RuleContext context, LibraryCommand.SetBookingRules command) {
+        return context.withResolvedScope(command.scope(), scope -> setRules(context, command, scope));
     }
 
-    private static Decision set(RuleContext context, SeatCommand.SetBookingRules command, Scope scope) {
+    private static Decision setRules(RuleContext context, LibraryCommand.SetBookingRules command, Scope scope) {
         RuleBook book = context.state().rules();
         Optional<BookingRules> before = book.get(scope, command.terms());
         return book.numberFor(scope, command.terms())
                 .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
-                .map(after -> context.has(Behaviour.RULE_TERMS) ? after.replacing(before, context.now()) : after)
-                .map(after -> Decision.set(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
+                .map(after -> context.has(Behaviour.RULE_TERMS) ? after.withChangeTimes(before, context.now()) : after)
+                .map(after -> Decision.ofSettings(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
 
     /** Returns a refusal if the rules bind the user and forbid this slot in every part of a place. */
-    public static Optional<Outcome.Rejected> refused(
-            SeatState state, Scope place, Optional<User> user, Slot slot, Instant now) {
+    public static Optional<Outcome.Rejected> check(
+            LibraryState state, Scope place, Optional<User> user, Slot slot, Instant now) {
         Rights own = user.map(User::rights).orElse(Rights.NONE);
         String group = User.groupOf(user);
         RuleBook book = state.rules();
         List<Optional<Outcome.Rejected>> all = Stream.concat(
                         Stream.of(place),
-                        book.all().stream().map(BookingRules::scope).filter(place::holds))
-                .map(part -> book.asked(part.of(group), slot.start()))
+                        book.all().stream().map(BookingRules::scope).filter(place::encloses))
+                .map(part -> book.resolve(part.of(group), slot.start()))
                 .map(rules -> StaffRights.isExempt(own, rules)
                         ? Optional.<Outcome.Rejected>empty()
-                        : refused(rules, state, rules.scope(), slot, now))
+                        : check(rules, state, rules.scope(), slot, now))
                 .toList();
         return all.stream().allMatch(Optional::isPresent) ? all.getFirst() : Optional.empty();
     }
 
     /** Returns a refusal if the rules never allow this slot in the place. */
-    static Optional<Outcome.Rejected> refused(
-            BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
+    static Optional<Outcome.Rejected> check(
+            BookingRules rules, LibraryState state, Scope place, Slot slot, Instant now) {
         Calendar calendar = state.calendars().at(place.of(""));
-        return wrongGroup(rules)
-                .or(() -> SlotRules.refused(state, rules, calendar, slot, now))
-                .or(() -> wrongTime(rules, state, calendar, slot, now));
+        return checkGroup(rules)
+                .or(() -> SlotRules.check(state, rules, calendar, slot, now))
+                .or(() -> checkLengthAndStart(rules, state, calendar, slot, now));
     }
 
     /**
@@ -80,14 +80,14 @@ public final class BookingRuleChecks {
      *
      * @param rules the user's effective rules, whose scope names the user's group
      */
-    static Optional<Outcome.Rejected> wrongGroup(BookingRules rules) {
+    static Optional<Outcome.Rejected> checkGroup(BookingRules rules) {
         String group = rules.scope().group();
         String only = rules.text(BookingRule.GROUPS_ONLY).orElse("");
-        if (!only.isEmpty() && !RuleText.hasItem(only, group)) {
+        if (!only.isEmpty() && !RuleTextFormat.hasItem(only, group)) {
             return Optional.of(Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), only));
         }
         String excluded = rules.text(BookingRule.GROUPS_EXCLUDED).orElse("");
-        return RuleText.hasItem(excluded, group)
+        return RuleTextFormat.hasItem(excluded, group)
                 ? Optional.of(Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excluded))
                 : Optional.empty();
     }
@@ -97,37 +97,42 @@ public final class BookingRuleChecks {
      * length. The maximum length applies to the whole stay. Under the same maximum, the stay keeps its extra time,
      * and below level 4 any length.
      */
-    static Optional<Outcome.Rejected> wrongTime(RuledRequest asked) {
-        RuleContext context = asked.context();
-        Optional<Reservation> old = asked.request().startedStay(context);
+    static Optional<Outcome.Rejected> checkLengthAndStart(BookingAttempt attempt) {
+        RuleContext context = attempt.context();
+        Optional<Reservation> old = attempt.request().startedStay(context);
         if (old.isEmpty()) {
-            return wrongTime(
-                    asked.rules(), context.state(), asked.calendar(), context.inMinutes(asked.slot()), asked.now());
+            return checkLengthAndStart(
+                    attempt.rules(),
+                    context.state(),
+                    attempt.calendar(),
+                    context.truncatedIfStarted(attempt.slot()),
+                    attempt.now());
         }
-        Slot stay = context.inMinutes(old.get().until(asked.slot().end()).staySlot());
+        Slot stay = context.truncatedIfStarted(
+                old.get().withEnd(attempt.slot().end()).staySlot());
         if (!context.isSameLimit(
                 BookingRule.MINUTES_MAX,
-                asked.user(),
+                attempt.user(),
                 old.get().seat(),
-                asked.seat().id())) {
-            return tooLong(asked.rules(), stay);
+                attempt.seat().id())) {
+            return checkMaxLength(attempt.rules(), stay);
         }
-        int extra = asked.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
+        int extra = attempt.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
         return context.has(Behaviour.CONTINUATION_CHECKS)
-                ? tooLong(asked.rules(), new Slot(stay.start().plus(Duration.ofMinutes(extra)), stay.end()))
+                ? checkMaxLength(attempt.rules(), new Slot(stay.start().plus(Duration.ofMinutes(extra)), stay.end()))
                 : Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> tooLong(BookingRules rules, Slot slot) {
+    private static Optional<Outcome.Rejected> checkMaxLength(BookingRules rules, Slot slot) {
         return rules.has(BookingRule.MINUTES_MAX)
-                        && slot.micros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))
+                        && slot.lengthMicros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))
                 ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(rules.get(BookingRule.MINUTES_MAX)))
                 : Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> wrongTime(
-            BookingRules rules, SeatState state, Calendar calendar, Slot slot, Instant now) {
-        Optional<Outcome.Rejected> wrongLength = tooShort(rules, slot).or(() -> tooLong(rules, slot));
+    private static Optional<Outcome.Rejected> checkLengthAndStart(
+            BookingRules rules, LibraryState state, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> wrongLength = checkMinLength(rules, slot).or(() -> checkMaxLength(rules, slot));
         if (wrongLength.isPresent()) {
             return wrongLength;
         }
@@ -138,20 +143,20 @@ public final class BookingRuleChecks {
         // Below level 2 the steps were counted from midnight in UTC.
         Instant next = state.has(Behaviour.LOCAL_START_STEPS)
                 ? calendar.nextStep(slot.start(), step)
-                : nextStepOfUtc(slot.start(), step);
+                : nextUtcStep(slot.start(), step);
         return next.equals(slot.start())
                 ? Optional.empty()
-                : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).from(next));
+                : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).retryableFrom(next));
     }
 
-    static Optional<Outcome.Rejected> tooShort(BookingRules rules, Slot slot) {
+    static Optional<Outcome.Rejected> checkMinLength(BookingRules rules, Slot slot) {
         return rules.has(BookingRule.MINUTES_MIN)
-                        && slot.micros() < Micros.ofMinutes(rules.get(BookingRule.MINUTES_MIN))
+                        && slot.lengthMicros() < Micros.ofMinutes(rules.get(BookingRule.MINUTES_MIN))
                 ? Optional.of(Refusal.TOO_SHORT.rejected(rules.get(BookingRule.MINUTES_MIN)))
                 : Optional.empty();
     }
 
-    private static Instant nextStepOfUtc(Instant start, int minutes) {
+    private static Instant nextUtcStep(Instant start, int minutes) {
         Duration step = Duration.ofMinutes(minutes);
         long past = start.toEpochMilli() % step.toMillis();
         return past == 0 ? start : start.minusMillis(past).plus(step);
@@ -162,61 +167,65 @@ public final class BookingRuleChecks {
      *
      * @param slot the whole time of the request, or the time that it adds to a reservation
      */
-    static Optional<Outcome.Rejected> hasSeatThen(RuledRequest asked, Slot slot) {
-        if (asked.context().has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)) {
-            return SeatsAtATime.refused(asked, slot);
+    static Optional<Outcome.Rejected> checkSimultaneousSeats(BookingAttempt attempt, Slot slot) {
+        if (attempt.context().has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)) {
+            return SimultaneousSeatLimit.check(attempt, slot);
         }
-        return asked.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
-            List<Slot> then =
-                    open(asked.now(), asked.others()).filter(slot::overlaps).toList();
-            return then.size() >= max ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst())) : Optional.empty();
+        return attempt.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
+            List<Slot> overlapping = openSlots(attempt.now(), attempt.others())
+                    .filter(slot::overlaps)
+                    .toList();
+            return overlapping.size() >= max
+                    ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(overlapping.getFirst()))
+                    : Optional.empty();
         });
     }
 
-    static Optional<Outcome.Rejected> tooMany(RuledRequest asked) {
-        int max = asked.rules().limit(BookingRule.OPEN_RESERVATIONS_MAX);
-        if (asked.others().size() < max) {
+    static Optional<Outcome.Rejected> checkOpenReservations(BookingAttempt attempt) {
+        int max = attempt.rules().limit(BookingRule.OPEN_RESERVATIONS_MAX);
+        if (attempt.others().size() < max) {
             return Optional.empty();
         }
-        List<Slot> open = open(asked.now(), asked.countedWith(BookingRule.OPEN_RESERVATIONS_MAX))
+        List<Slot> open = openSlots(attempt.now(), attempt.countedTowards(BookingRule.OPEN_RESERVATIONS_MAX))
                 .toList();
         // The user can reserve again as soon as enough open reservations have ended.
         return open.size() >= max
                 ? Optional.of(Refusal.TOO_MANY_OPEN
                         .rejected(max)
-                        .from(open.get(open.size() - max).end()))
+                        .retryableFrom(open.get(open.size() - max).end()))
                 : Optional.empty();
     }
 
     /**
      * Refuses a stay that is too close in time to another of the user's stays. Stays with the same start are exempt.
      */
-    static Optional<Outcome.Rejected> tooClose(RuledRequest asked) {
-        if (!asked.rules().isOn(BookingRule.GAP_MINUTES) || asked.isUncounted()) {
+    static Optional<Outcome.Rejected> checkGap(BookingAttempt attempt) {
+        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || attempt.isUncounted()) {
             return Optional.empty();
         }
-        int minutes = asked.rules().get(BookingRule.GAP_MINUTES);
+        int minutes = attempt.rules().get(BookingRule.GAP_MINUTES);
         Duration gap = Duration.ofMinutes(minutes);
-        var near = new Slot(asked.slot().start().minus(gap), asked.slot().end().plus(gap));
-        Instant start = asked.request()
-                .startedStay(asked.context())
+        var near =
+                new Slot(attempt.slot().start().minus(gap), attempt.slot().end().plus(gap));
+        Instant start = attempt.request()
+                .startedStay(attempt.context())
                 .map(Reservation::staySlot)
-                .orElse(asked.slot())
+                .orElse(attempt.slot())
                 .start();
-        return asked.countedWith(BookingRule.GAP_MINUTES).stream()
-                .filter(each -> LocalDayRules.counts(each, asked.now()) && !each.isInterrupted())
-                .map(LiveReservation::reservation)
+        return attempt.countedTowards(BookingRule.GAP_MINUTES).stream()
+                .filter(each -> LocalDayRules.isCounted(each, attempt.now()) && !each.isInterrupted())
+                .map(LiveReservation::toReservation)
                 .filter(each -> each.slot().overlaps(near)
-                        && !asked.request().isSameStay(each)
+                        && !attempt.request().isSameStay(each)
                         && !each.staySlot().start().equals(start))
                 .findFirst()
                 .map(other -> Refusal.GAP_TOO_SHORT.rejected(other.slot(), minutes));
     }
 
     /** Returns the slots of the open reservations, ordered by their end. */
-    private static Stream<Slot> open(Instant now, List<LiveReservation> reservations) {
+    private static Stream<Slot> openSlots(Instant now, List<LiveReservation> reservations) {
         return reservations.stream()
-                .map(LiveReservation::reservation)
+                .map(LiveReservation::toReservation)
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(now))
                 .map(Reservation::slot)
                 .sorted(Comparator.comparing(Slot::end));
@@ -228,12 +237,12 @@ public final class BookingRuleChecks {
                 .value(BookingRule.CHECK_IN_LATE_MINUTES)
                 .orElse(0);
         return minutes > 0
-                ? Optional.of(context.fromNow(slot.start()).plus(Duration.ofMinutes(minutes)))
+                ? Optional.of(context.notBeforeNow(slot.start()).plus(Duration.ofMinutes(minutes)))
                 : Optional.empty();
     }
 
     /** Returns the earliest time for a check-in. */
-    static Instant checkInFrom(RuleContext context, Reservation reservation) {
+    static Instant earliestCheckIn(RuleContext context, Reservation reservation) {
         int early = context.rules(reservation)
                 .value(BookingRule.CHECK_IN_EARLY_MINUTES)
                 .orElse(0);

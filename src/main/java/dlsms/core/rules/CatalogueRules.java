@@ -1,19 +1,19 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.Capacity;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.util.Optional;
 
 /** Rules for initializing the cluster, adding users and seats, and the operator's no-op command. */
@@ -28,15 +28,15 @@ final class CatalogueRules {
     }
 
     /** Initializes the cluster. A repeated command succeeds without changing anything. */
-    Decision found(RuleContext context, SeatCommand.InitializeCluster command) {
+    Decision initializeCluster(RuleContext context, LibraryCommand.InitializeCluster command) {
         return context.state().cluster().isPresent()
                 ? Decision.of(new Outcome.Done())
-                : Decision.of(new Outcome.Done(), new SeatEvent.ClusterInitialized(command.cluster()));
+                : Decision.of(new Outcome.Done(), new LibraryEvent.ClusterInitialized(command.cluster()));
     }
 
     /** Registers a user. Anybody may register a student, but only staff may register staff. */
-    Decision register(RuleContext context, SeatCommand.Register command) {
-        return registrationRefused(context, command).map(Decision::of).orElseGet(() -> {
+    Decision register(RuleContext context, LibraryCommand.Register command) {
+        return checkRegistration(context, command).map(Decision::of).orElseGet(() -> {
             var id = new UserId(context.state().lastIds().user() + 1);
             var user = new User(
                     id,
@@ -45,16 +45,16 @@ final class CatalogueRules {
                     command.passwordHash(),
                     command.role(),
                     context.now(),
-                    AccountStanding.NEW);
-            return Decision.of(new Outcome.Registered(user), SeatEvent.Changed.added(Cause.USER_REGISTERED, user));
+                    AccountDetails.NEW);
+            return Decision.of(new Outcome.Registered(user), LibraryEvent.Changed.added(Cause.USER_REGISTERED, user));
         });
     }
 
-    private Optional<Outcome> registrationRefused(RuleContext context, SeatCommand.Register command) {
-        if (command.role() == Role.STAFF && !context.actor().staff()) {
+    private Optional<Outcome> checkRegistration(RuleContext context, LibraryCommand.Register command) {
+        if (command.role() == Role.STAFF && !context.actor().isStaff()) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
-        if (context.state().isTaken(command.studentId(), new UserId(0))) {
+        if (context.state().isStudentIdTaken(command.studentId(), new UserId(0))) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
         if (Capacity.users(context.state()) >= policy.usersMax()) {
@@ -63,7 +63,7 @@ final class CatalogueRules {
         return Optional.empty();
     }
 
-    Decision addSeat(RuleContext context, SeatCommand.AddSeat command) {
+    Decision addSeat(RuleContext context, LibraryCommand.AddSeat command) {
         if (!Capacity.hasRoomForSeat(context.state(), policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
@@ -75,12 +75,12 @@ final class CatalogueRules {
                 command.monitor(),
                 command.maintenance(),
                 "",
-                SeatDetails.USUAL);
-        return Decision.of(new Outcome.SeatAdded(seat), SeatEvent.Changed.added(Cause.SEAT_ADDED, seat));
+                SeatDetails.DEFAULT);
+        return Decision.of(new Outcome.SeatAdded(seat), LibraryEvent.Changed.added(Cause.SEAT_ADDED, seat));
     }
 
-    Decision operation(RuleContext context, SeatCommand.Operation command) {
+    Decision recordOperation(RuleContext context, LibraryCommand.Operation command) {
         String text = command.text().isEmpty() ? NO_OPERATION : command.text();
-        return Decision.of(new Outcome.Executed(text), new SeatEvent.OperationExecuted(text, command.sourceId()));
+        return Decision.of(new Outcome.Executed(text), new LibraryEvent.OperationExecuted(text, command.sourceId()));
     }
 }

@@ -3,27 +3,27 @@ package dlsms.core.rules;
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.lot.SeededOrder;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawPriority;
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.DrawBook;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.DrawBook;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -42,7 +42,7 @@ import java.util.function.ToIntFunction;
 final class DailyDraw {
 
     /** The number of entries per log entry. Other calls are served between two batches. */
-    static final int BATCH_ENTRIES = 200;
+    static final int BATCH_ENTRIES_MAX = 200;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
@@ -50,51 +50,55 @@ final class DailyDraw {
     private static final Duration DELAY_MAX = Duration.ofMinutes(2);
 
     /** The time that the winner of a delayed draw needs to hear of it and to come. */
-    private static final Duration NOTICE_MIN = Duration.ofHours(1);
+    private static final Duration NOTICE_PERIOD_MIN = Duration.ofHours(1);
 
     private final RuleContext context;
-    private final SeatState state;
+    private final LibraryState state;
     private final AnySeatRules anySeat;
-    private final Consumer<SeatEvent> happens;
-    private final List<SeatEvent> applied = new ArrayList<>();
-    private final OpenTimes open;
+    private final Consumer<LibraryEvent> eventSink;
+    private final List<LibraryEvent> applied = new ArrayList<>();
+    private final OpenTimes openTimes;
     private DrawResult totals;
     private Optional<DrawParties> parties = Optional.empty();
 
-    /** @param happens applies an event to the state */
-    DailyDraw(RuleContext context, AnySeatRules anySeat, Consumer<SeatEvent> happens) {
+    /** @param eventSink applies an event to the state */
+    DailyDraw(RuleContext context, AnySeatRules anySeat, Consumer<LibraryEvent> eventSink) {
         this.context = context;
         this.state = context.state();
         this.anySeat = anySeat;
-        this.open = new OpenTimes(context);
-        this.happens = happens.andThen(applied::add);
+        this.openTimes = new OpenTimes(context);
+        this.eventSink = eventSink.andThen(applied::add);
     }
 
     /** Refuses a request for a day whose entries are due, even if the first batch is not in the log yet. */
-    static Optional<Outcome.Rejected> underWay(RuledRequest asked) {
-        DrawBook book = asked.context().state().draws();
-        return book.isDue(asked.now()) && isUnderWay(asked)
-                ? Optional.of(Refusal.DRAW_UNDER_WAY.rejected().from(asked.now().plus(RETRY_AFTER)))
+    static Optional<Outcome.Rejected> checkNotInProgress(BookingAttempt attempt) {
+        DrawBook book = attempt.context().state().draws();
+        return book.isDue(attempt.now()) && isInProgress(attempt)
+                ? Optional.of(Refusal.DRAW_UNDER_WAY
+                        .rejected()
+                        .retryableFrom(attempt.now().plus(RETRY_AFTER)))
                 : Optional.empty();
     }
 
-    private static boolean isUnderWay(RuledRequest asked) {
-        DrawBook book = asked.context().state().draws();
-        String branch = asked.seat().branch();
-        return book.isUnderWay(branch, dayOf(asked.calendar(), asked.slot()), asked.now())
-                || asked.context().has(Behaviour.RULES_OF_EACH_DAY)
-                        && book.isUnderWay(
-                                branch, asked.calendar().openingDay(asked.slot().start()), asked.now());
+    private static boolean isInProgress(BookingAttempt attempt) {
+        DrawBook book = attempt.context().state().draws();
+        String branch = attempt.seat().branch();
+        return book.isInProgress(branch, dayOf(attempt.calendar(), attempt.slot()), attempt.now())
+                || attempt.context().has(Behaviour.RULES_OF_EACH_DAY)
+                        && book.isInProgress(
+                                branch,
+                                attempt.calendar().openingDay(attempt.slot().start()),
+                                attempt.now());
     }
 
     /** Returns when an entry counts as requested: at the scheduled time of the draw, however late it is served. */
-    static Instant requestTime(RuledRequest asked) {
-        return asked.context()
+    static Instant requestTime(BookingAttempt attempt) {
+        return attempt.context()
                 .state()
                 .draws()
-                .drawTime(Scope.of(asked.seat()), dayOf(asked.calendar(), asked.slot()))
-                .map(asked.context()::notAfterNow)
-                .orElse(asked.now());
+                .drawTime(Scope.of(attempt.seat()), dayOf(attempt.calendar(), attempt.slot()))
+                .map(attempt.context()::notAfterNow)
+                .orElse(attempt.now());
     }
 
     /** Returns the day whose release a slot needs, which is its last business day. */
@@ -103,67 +107,69 @@ final class DailyDraw {
     }
 
     /** Returns the context in which an entry is decided. The rules bind all participants, including staff. */
-    static RuleContext contextOf(SeatState state, UserId user, Instant time) {
+    static RuleContext contextOf(LibraryState state, UserId user, Instant time) {
         return new RuleContext(state, new Actor(user, Role.STUDENT, ""), time);
     }
 
     /** Serves the batch. Returns the applied events and, after a draw's last batch, its totals as the outcome. */
     Decision serve(long seed) {
-        List<DrawEntry> due = state.draws().due(context.now());
+        List<DrawEntry> due = state.draws().dueEntries(context.now());
         if (due.isEmpty()) {
             return Decision.of(new Outcome.Done());
         }
         DrawResult before = state.draws()
                 .result(due.getFirst().area().branch(), due.getFirst().day());
         totals = before;
-        List<DrawEntry> left = new ArrayList<>(due);
+        List<DrawEntry> remaining = new ArrayList<>(due);
         if (context.has(Behaviour.ONE_CHANCE_PER_PARTY)) {
             parties = Optional.of(new DrawParties(due));
         }
-        ToIntFunction<DrawEntry> lot =
-                parties.isPresent() ? parties.get()::lotOf : each -> each.user().value();
+        ToIntFunction<DrawEntry> lot = parties.isPresent()
+                ? parties.get()::groupOf
+                : each -> each.user().value();
         if (context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)) {
-            List<DrawEntry> asking = due.stream()
+            List<DrawEntry> accessibleEntries = due.stream()
                     .filter(each -> each.isActive()
-                            && SeatChooser.asksForAccessible(
-                                    each.wish().preferences().getFirst()))
+                            && SeatChooser.requestsAccessible(
+                                    each.criteria().preferences().getFirst()))
                     .toList();
             for (DrawEntry entry : SeededOrder.first(
-                    BATCH_ENTRIES,
+                    BATCH_ENTRIES_MAX,
                     seed,
-                    asking,
+                    accessibleEntries,
                     lot,
                     DrawEntry::number,
                     each -> priority(each).total())) {
-                if (winsAccessibleDesk(entry)) {
-                    left.remove(entry);
+                if (tryAccessibleDesk(entry)) {
+                    remaining.remove(entry);
                 }
             }
         }
         boolean isLastOfDay = isLastDraw(before.branch(), before.day());
         SeededOrder.first(
-                        BATCH_ENTRIES,
+                        BATCH_ENTRIES_MAX,
                         seed,
-                        left,
+                        remaining,
                         lot,
                         DrawEntry::number,
                         each -> priority(each).losses())
                 .forEach(entry -> serve(entry, isLastOfDay));
-        store(before);
+        storeTotals(before);
         return new Decision(
-                left.size() > BATCH_ENTRIES ? new Outcome.Done() : new Outcome.Changed(totals), List.copyOf(applied));
+                remaining.size() > BATCH_ENTRIES_MAX ? new Outcome.Done() : new Outcome.Changed(totals),
+                List.copyOf(applied));
     }
 
     /** Serves an entry ahead of the others, if one of its leading preferences for accessible desks can be met. */
-    private boolean winsAccessibleDesk(DrawEntry entry) {
-        DrawEntry served = asServed(entry);
-        List<SeatPreference> accessible = served.wish().preferences().stream()
-                .takeWhile(SeatChooser::asksForAccessible)
+    private boolean tryAccessibleDesk(DrawEntry entry) {
+        DrawEntry served = effectiveEntry(entry);
+        List<SeatPreference> accessible = served.criteria().preferences().stream()
+                .takeWhile(SeatChooser::requestsAccessible)
                 .toList();
         if (partyRoom(served).isPresent()) {
             return false;
         }
-        AnySeatRules.Choice choice = choose(served, served.wish().with(accessible));
+        AnySeatRules.Choice choice = choose(served, served.criteria().with(accessible));
         if (choice.preference().isPresent()) {
             apply(entry, served, choice);
         }
@@ -172,51 +178,55 @@ final class DailyDraw {
 
     private void serve(DrawEntry entry, boolean isLastOfDay) {
         if (!entry.isActive()) {
-            happens.accept(SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry));
+            eventSink.accept(LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry));
             return;
         }
-        DrawEntry served = asServed(entry);
+        DrawEntry served = effectiveEntry(entry);
         Optional<Reservation> room = partyRoom(served);
         if (room.isPresent()) {
-            end(Cause.DRAW_PARTY_WON, entry);
+            recordResult(Cause.DRAW_PARTY_WON, entry);
             if (room.get().party().guest(entry.user()).isPresent()) {
                 setPriority(entry, priority(entry).spentOn(room.get().stayId()));
             }
             repeat(entry, served);
             return;
         }
-        AnySeatRules.Choice choice = choose(served, served.wish());
+        AnySeatRules.Choice choice = choose(served, served.criteria());
         if (choice.preference().isEmpty()
                 && !isLastOfDay
-                && DrawEntryRules.placed(context, served, served.wish()) instanceof Outcome.Changed(DrawEntry later)) {
-            happens.accept(SeatEvent.Changed.updated(Cause.DRAW_ENTERED, entry, later));
+                && DrawEntryRules.assignToDraw(context, served, served.criteria())
+                        instanceof Outcome.Changed(DrawEntry later)) {
+            eventSink.accept(LibraryEvent.Changed.updated(Cause.DRAW_ENTERED, entry, later));
         } else {
             apply(entry, served, choice);
         }
     }
 
     /** Returns the entry without erased guests, and for the part of its period that is still possible. */
-    private DrawEntry asServed(DrawEntry entry) {
-        DrawEntry served = entry.in(withoutErasedGuests(entry.wish()), entry.area(), entry.day());
+    private DrawEntry effectiveEntry(DrawEntry entry) {
+        DrawEntry served = entry.forDraw(withoutErasedGuests(entry.criteria()), entry.area(), entry.day());
         if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
             return served;
         }
-        ZoneOffsets zone = open.calendar(entry.area()).zone();
-        Slot slot = served.wish().slot();
+        ZoneOffsets zone = openTimes.calendar(entry.area()).zone();
+        Slot slot = served.criteria().slot();
         // The rest of an entry that was cut before can be too short to count as an open part.
-        return open.longestPart(served.wish(), entry.requestedSlot(zone))
-                .or(() -> slot.contains(context.now()) ? Optional.of(context.rest(slot)) : Optional.empty())
-                .map(part -> served.during(part, entry.requestedTimes(zone), zone))
+        return openTimes
+                .longestPart(served.criteria(), entry.requestedSlot(zone))
+                .or(() -> slot.contains(context.now()) ? Optional.of(context.remainder(slot)) : Optional.empty())
+                .map(part -> served.withPeriod(part, entry.requestedTimes(zone), zone))
                 .orElse(served);
     }
 
     private Optional<Reservation> partyRoom(DrawEntry served) {
-        return parties.flatMap(each -> each.room(state, served.wish()));
+        return parties.flatMap(each -> each.findSharedRoom(state, served.criteria()));
     }
 
-    private AnySeatRules.Choice choose(DrawEntry served, SeatWish wish) {
+    private AnySeatRules.Choice choose(DrawEntry served, SeatCriteria criteria) {
         Function<SeatRequest, AnySeatRules.Choice> choose = request -> anySeat.choose(
-                contextOf(state, served.user(), context.now()), request, new SeatCommand.ReserveAny(wish, 1, true));
+                contextOf(state, served.user(), context.now()),
+                request,
+                new LibraryCommand.ReserveAny(criteria, 1, true));
         SeatRequest request = DrawEntryRules.request(context, BookingPath.DRAW, served);
         AnySeatRules.Choice choice = choose.apply(request);
         if (choice.preference().isPresent() || request.requested().isEmpty()) {
@@ -236,8 +246,8 @@ final class DailyDraw {
     }
 
     private void apply(DrawEntry entry, DrawEntry served, AnySeatRules.Choice choice) {
-        Decision decision = isSurprise(served) ? interrupted(choice.decision()) : choice.decision();
-        end(
+        Decision decision = isShortNotice(served) ? markInterrupted(choice.decision()) : choice.decision();
+        recordResult(
                 switch (decision.outcome()) {
                     case Outcome.ReservedSeveral _ -> Cause.DRAW_WON;
                     case Outcome.WaitlistJoined _ -> Cause.DRAW_LOST;
@@ -245,14 +255,14 @@ final class DailyDraw {
                 },
                 entry);
         if (state.waitlistOf(entry.user()).isEmpty() && !takesOfferedSeat(decision)) {
-            decision.events().forEach(happens); // there is no entry to end and no offer to pass on
+            decision.events().forEach(eventSink); // there is no entry to end and no offer to pass on
         } else {
-            SpanOffers.apply(state, context.now(), decision, happens);
+            SpanOffers.apply(state, context.now(), decision, eventSink);
         }
         setPriority(entry, priorityAfter(served, decision.outcome()));
         repeat(entry, served);
         OptionalInt won = choice.preference();
-        totals = won.isPresent() ? totals.plusWinner(won.getAsInt()) : totals.plusLoser();
+        totals = won.isPresent() ? totals.withWinner(won.getAsInt()) : totals.withLoser();
     }
 
     private boolean takesOfferedSeat(Decision decision) {
@@ -262,17 +272,17 @@ final class DailyDraw {
     }
 
     /**
-     * Returns whether the period starts within {@link #NOTICE_MIN} for a reason that the entrant couldn't foresee.
-     * Either an outage has delayed the draw, or a change such as a new time zone has moved the start to before the draw
-     * or to an earlier day.
+     * Returns whether the period starts within {@link #NOTICE_PERIOD_MIN} for a reason that the entrant couldn't
+     * foresee. Either an outage has delayed the draw, or a change such as a new time zone has moved the start to before
+     * the draw or to an earlier day.
      */
-    private boolean isSurprise(DrawEntry served) {
-        Slot slot = served.wish().slot();
+    private boolean isShortNotice(DrawEntry served) {
+        Slot slot = served.criteria().slot();
         if (!context.has(Behaviour.DISPLACED_REQUESTS)
-                || !slot.start().isBefore(context.now().plus(NOTICE_MIN))) {
+                || !slot.start().isBefore(context.now().plus(NOTICE_PERIOD_MIN))) {
             return false;
         }
-        Calendar calendar = open.calendar(served.area());
+        Calendar calendar = openTimes.calendar(served.area());
         Instant due = state.draws().servedAt(served.area(), served.day());
         return context.now().isAfter(due.plus(DELAY_MAX))
                 || served.requestedSlot(calendar.zone()).start().isBefore(due)
@@ -280,28 +290,28 @@ final class DailyDraw {
     }
 
     /** Marks the reservation that a decision makes as interrupted, so that missing it has no penalty. */
-    private static Decision interrupted(Decision decision) {
+    private static Decision markInterrupted(Decision decision) {
         return new Decision(
                 decision.outcome(),
                 decision.events().stream()
-                        .map(event -> event instanceof SeatEvent.Changed changed
+                        .map(event -> event instanceof LibraryEvent.Changed changed
                                         && changed.record() instanceof Reservation won
-                                ? SeatEvent.Changed.added(
+                                ? LibraryEvent.Changed.added(
                                         changed.cause(), won.with(won.details().withInterrupted(true)))
                                 : event)
                         .toList());
     }
 
-    private void end(Cause result, DrawEntry entry) {
-        happens.accept(
+    private void recordResult(Cause result, DrawEntry entry) {
+        eventSink.accept(
                 entry.weekdays().isEmpty()
-                        ? SeatEvent.Changed.removed(result, entry)
-                        : SeatEvent.Changed.updated(result, entry, entry));
+                        ? LibraryEvent.Changed.removed(result, entry)
+                        : LibraryEvent.Changed.updated(result, entry, entry));
     }
 
     private void repeat(DrawEntry entry, DrawEntry served) {
         if (!entry.weekdays().isEmpty()) {
-            RepeatingEntries.repeat(context, entry, served, open).forEach(happens);
+            RepeatingDrawEntries.repeat(context, entry, served, openTimes).forEach(eventSink);
         }
     }
 
@@ -316,20 +326,20 @@ final class DailyDraw {
             return before;
         }
         Instant release = state.draws().servedAt(served.area(), served.day());
-        if (Preferences.wasOutdrawn(state, served.wish(), release)) {
-            return before.plusLoss();
+        if (SeatPreferences.wasUnavoidableLoss(state, served.criteria(), release)) {
+            return before.withLoss();
         }
         return context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)
-                        && Preferences.wasOutdrawnAtAccessibleDesks(state, served.wish(), release)
-                ? before.plusAccessibleLoss()
+                        && SeatPreferences.wasUnavoidableAccessibleLoss(state, served.criteria(), release)
+                ? before.withAccessibleLoss()
                 : before;
     }
 
-    private SeatWish withoutErasedGuests(SeatWish wish) {
-        PartyWish party = wish.party();
+    private SeatCriteria withoutErasedGuests(SeatCriteria criteria) {
+        PartyRequest party = criteria.party();
         return party.guests().isEmpty()
-                ? wish
-                : wish.with(new PartyWish(
+                ? criteria
+                : criteria.with(new PartyRequest(
                         party.people(),
                         party.guests().stream()
                                 .filter(guest -> context.hasAccount(guest.user()))
@@ -338,31 +348,31 @@ final class DailyDraw {
     }
 
     private DrawPriority priority(DrawEntry entry) {
-        return state.user(entry.user()).orElseThrow().standing().history().drawPriority();
+        return state.user(entry.user()).orElseThrow().details().history().drawPriority();
     }
 
     private void setPriority(DrawEntry entry, DrawPriority priority) {
         if (!priority.equals(priority(entry))) {
             User user = state.user(entry.user()).orElseThrow();
-            happens.accept(SeatEvent.Changed.updated(
+            eventSink.accept(LibraryEvent.Changed.updated(
                     Cause.DRAW_LOSSES_COUNTED,
                     user,
-                    user.with(user.standing().history().with(priority))));
+                    user.with(user.details().history().with(priority))));
         }
     }
 
     /** Stores the totals. The first batch of a draw also deletes old results. */
-    private void store(DrawResult before) {
+    private void storeTotals(DrawResult before) {
         if (before.entries() > 0) {
-            happens.accept(SeatEvent.Changed.updated(Cause.DRAW_COUNTED, before, totals));
+            eventSink.accept(LibraryEvent.Changed.updated(Cause.DRAW_COUNTED, before, totals));
         } else if (totals.entries() > 0) {
-            LocalDate oldest = state.rules().day(Scope.ALL, context.now()).minusDays(DrawResult.KEPT_DAYS);
+            LocalDate oldest = state.rules().day(Scope.ALL, context.now()).minusDays(DrawResult.RETENTION_DAYS);
             state.draws()
                     .results()
                     .filter(each -> each.day().isBefore(oldest))
                     .toList()
-                    .forEach(old -> happens.accept(SeatEvent.Changed.removed(Cause.DRAW_COUNTED, old)));
-            happens.accept(SeatEvent.Changed.added(Cause.DRAW_COUNTED, totals));
+                    .forEach(old -> eventSink.accept(LibraryEvent.Changed.removed(Cause.DRAW_COUNTED, old)));
+            eventSink.accept(LibraryEvent.Changed.added(Cause.DRAW_COUNTED, totals));
         }
     }
 }

@@ -1,12 +1,12 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.value.Behaviour;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,19 +16,19 @@ import java.util.stream.Stream;
 final class DeadlineRules {
 
     /** A start within this margin counts as now, because a phone's clock may be ahead. */
-    private static final Duration STILL_NOW = Duration.ofMinutes(1);
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
 
     /**
      * An undo later than this after the cancellation counts as a new decision, and must meet the deadline for
      * reserving.
      */
-    private static final Duration CORRECTION_TIME = Duration.ofMinutes(15);
+    private static final Duration UNDO_GRACE_PERIOD = Duration.ofMinutes(15);
 
     private DeadlineRules() {}
 
-    static Optional<Outcome.Rejected> tooEarlyToAsk(BookingRules rules, Instant start, Instant now) {
-        if (rules.isOn(BookingRule.ONLY_FOR_NOW) && start.isAfter(now.plus(STILL_NOW))) {
-            return Optional.of(Refusal.ONLY_FOR_NOW.rejected().from(start));
+    static Optional<Outcome.Rejected> checkHoursAhead(BookingRules rules, Instant start, Instant now) {
+        if (rules.isEnabled(BookingRule.ONLY_FOR_NOW) && start.isAfter(now.plus(CLOCK_SKEW_MAX))) {
+            return Optional.of(Refusal.ONLY_FOR_NOW.rejected().retryableFrom(start));
         }
         if (!rules.has(BookingRule.AHEAD_HOURS_MAX)) {
             return Optional.empty();
@@ -36,43 +36,45 @@ final class DeadlineRules {
         int hours = rules.get(BookingRule.AHEAD_HOURS_MAX);
         Instant opens = start.minus(Duration.ofHours(hours));
         return now.isBefore(opens)
-                ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).from(opens))
+                ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).retryableFrom(opens))
                 : Optional.empty();
     }
 
     /** Checks that the request is made neither too early nor too late for its booking path. */
-    static Optional<Outcome.Rejected> wrongNotice(RuledRequest asked) {
-        return switch (asked.path()) {
-            case RESERVE, WAIT, RESTORE, OFFER, GUEST, RELOCATE, ENTER, DRAW -> tooLateToReserve(asked.rules(), asked);
+    static Optional<Outcome.Rejected> checkLeadTime(BookingAttempt attempt) {
+        return switch (attempt.path()) {
+            case RESERVE, WAIT, RESTORE, OFFER, GUEST, RELOCATE, ENTER, DRAW ->
+                checkReserveDeadline(attempt.rules(), attempt);
             case SIT_DOWN ->
-                asked.onEachDay(day -> day.rules().isOn(BookingRule.RESERVATION_NEEDED)
+                attempt.checkEachDay(day -> day.rules().isEnabled(BookingRule.RESERVATION_NEEDED)
                         ? Optional.of(Refusal.RESERVATION_NEEDED.rejected())
                         : Optional.empty());
-            case EXTEND -> ExtensionRules.tooOften(asked).or(() -> ExtensionRules.tooEarly(asked));
-            case MOVE -> tooLateToMoveIn(asked);
+            case EXTEND ->
+                ExtensionRules.checkExtensionCount(attempt).or(() -> ExtensionRules.checkExtensionWindow(attempt));
+            case MOVE -> checkMoveDeadline(attempt);
             // A rescheduled reservation that starts now must have a valid length, unlike the remainder of a moved one.
-            case RESCHEDULE -> tooLateToReserve(asked.rules(), asked).or(() -> SlotRules.refusedAsNew(asked));
-            case UNDO -> tooLateToUndo(asked);
+            case RESCHEDULE -> checkReserveDeadline(attempt.rules(), attempt).or(() -> SlotRules.checkAsNew(attempt));
+            case UNDO -> checkUndoDeadline(attempt);
         };
     }
 
-    private static Optional<Outcome.Rejected> tooLateToReserve(BookingRules rules, RuledRequest asked) {
-        if (rules.allowOnlySittingDown() && asked.context().has(Behaviour.SITTING_DOWN_ONLY_REFUSAL)) {
+    private static Optional<Outcome.Rejected> checkReserveDeadline(BookingRules rules, BookingAttempt attempt) {
+        if (rules.allowsOnlyWalkIns() && attempt.context().has(Behaviour.SITTING_DOWN_ONLY_REFUSAL)) {
             return Optional.of(Refusal.ONLY_SITTING_DOWN.rejected());
         }
-        Instant askedAt = asked.path() == BookingPath.DRAW ? DailyDraw.requestTime(asked) : asked.now();
-        if (rules.isOn(BookingRule.RESERVE_BEFORE_DAYS)) {
+        Instant requestedAt = attempt.path() == BookingPath.DRAW ? DailyDraw.requestTime(attempt) : attempt.now();
+        if (rules.isEnabled(BookingRule.RESERVE_BEFORE_DAYS)) {
             int days = rules.get(BookingRule.RESERVE_BEFORE_DAYS);
-            Instant earliest =
-                    asked.calendar().begin(asked.calendar().day(askedAt).plusDays(days));
-            if (asked.slot().start().isBefore(earliest)) {
-                return Optional.of(Refusal.TOO_LATE_FOR_DAY.rejected(days).from(earliest));
+            Instant earliest = attempt.calendar()
+                    .startOfDay(attempt.calendar().day(requestedAt).plusDays(days));
+            if (attempt.slot().start().isBefore(earliest)) {
+                return Optional.of(Refusal.TOO_LATE_FOR_DAY.rejected(days).retryableFrom(earliest));
             }
         }
-        return rules.positive(BookingRule.RESERVE_BEFORE_MINUTES).flatMap(minutes -> {
-            Instant earliest = askedAt.plus(Duration.ofMinutes(minutes));
-            return asked.slot().start().isBefore(earliest)
-                    ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).from(earliest))
+        return rules.positiveValue(BookingRule.RESERVE_BEFORE_MINUTES).flatMap(minutes -> {
+            Instant earliest = requestedAt.plus(Duration.ofMinutes(minutes));
+            return attempt.slot().start().isBefore(earliest)
+                    ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).retryableFrom(earliest))
                     : Optional.empty();
         });
     }
@@ -81,25 +83,25 @@ final class DeadlineRules {
      * Checks a move into a place with a different deadline for reserving. The move counts as reserving there, or as
      * sitting down if the user is checked in.
      */
-    private static Optional<Outcome.Rejected> tooLateToMoveIn(RuledRequest asked) {
-        Reservation from = asked.old();
-        RuleContext context = asked.context().about(from.slot());
+    private static Optional<Outcome.Rejected> checkMoveDeadline(BookingAttempt attempt) {
+        Reservation from = attempt.replaced();
+        RuleContext context = attempt.context().forSlot(from.slot());
         if (Stream.of(BookingRule.RESERVE_BEFORE_MINUTES, BookingRule.RESERVE_BEFORE_DAYS)
                 .allMatch(rule -> context.isSameLimit(
-                        rule, from.user(), from.seat(), asked.seat().id()))) {
+                        rule, from.user(), from.seat(), attempt.seat().id()))) {
             return Optional.empty();
         }
-        BookingRules rules = context.binding(asked.seat(), from.user());
-        return from.status() == Reservation.Status.CHECKED_IN && !rules.isOn(BookingRule.RESERVATION_NEEDED)
+        BookingRules rules = context.bindingRules(attempt.seat(), from.user());
+        return from.status() == Reservation.Status.CHECKED_IN && !rules.isEnabled(BookingRule.RESERVATION_NEEDED)
                 ? Optional.empty()
-                : tooLateToReserve(rules, asked);
+                : checkReserveDeadline(rules, attempt);
     }
 
-    private static Optional<Outcome.Rejected> tooLateToUndo(RuledRequest asked) {
-        Reservation old = asked.old();
-        Instant givenBack = old.details().stay().givenBack().orElseThrow();
-        return old.checkedIn().isEmpty() && asked.now().isAfter(givenBack.plus(CORRECTION_TIME))
-                ? tooLateToReserve(asked.context().binding(old), asked)
+    private static Optional<Outcome.Rejected> checkUndoDeadline(BookingAttempt attempt) {
+        Reservation old = attempt.replaced();
+        Instant relinquishedAt = old.details().stay().relinquishedAt().orElseThrow();
+        return old.checkedIn().isEmpty() && attempt.now().isAfter(relinquishedAt.plus(UNDO_GRACE_PERIOD))
+                ? checkReserveDeadline(attempt.context().bindingRules(old), attempt)
                 : Optional.empty();
     }
 
@@ -107,9 +109,9 @@ final class DeadlineRules {
      * Checks the cancellation deadline. It doesn't apply to a reservation that is pending, was interrupted, or was
      * made after the deadline.
      */
-    static Optional<Outcome.Rejected> tooLateToCancel(RuleContext context, Reservation reservation) {
-        return context.binding(reservation)
-                .positive(BookingRule.CANCEL_BEFORE_MINUTES)
+    static Optional<Outcome.Rejected> checkCancelDeadline(RuleContext context, Reservation reservation) {
+        return context.bindingRules(reservation)
+                .positiveValue(BookingRule.CANCEL_BEFORE_MINUTES)
                 .filter(minutes -> {
                     Instant last = reservation.slot().start().minus(Duration.ofMinutes(minutes));
                     return reservation.status() == Reservation.Status.CONFIRMED

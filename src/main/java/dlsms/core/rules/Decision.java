@@ -1,22 +1,22 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The result of a command: the caller's outcome and the events that change the state. It is computed only once. */
-public record Decision(Outcome outcome, List<SeatEvent> events) {
+public record Decision(Outcome outcome, List<LibraryEvent> events) {
 
-    static Decision of(Outcome outcome, SeatEvent... events) {
+    static Decision of(Outcome outcome, LibraryEvent... events) {
         return new Decision(outcome, List.of(events));
     }
 
     /** Returns this decision with the given events inserted before its own events. */
-    Decision after(List<SeatEvent> earlier) {
+    Decision precededBy(List<LibraryEvent> earlier) {
         return earlier.isEmpty()
                 ? this
                 : new Decision(
@@ -25,11 +25,11 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
     }
 
     /** Returns this decision with the given events after its own events. */
-    Decision followedBy(List<SeatEvent> later) {
-        return later.isEmpty() ? this : new Decision(outcome, later).after(events);
+    Decision followedBy(List<LibraryEvent> later) {
+        return later.isEmpty() ? this : new Decision(outcome, later).precededBy(events);
     }
 
-    Decision with(SeatEvent last) {
+    Decision with(LibraryEvent last) {
         return new Decision(
                 outcome, Stream.concat(events.stream(), Stream.of(last)).toList());
     }
@@ -39,11 +39,12 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
      *
      * @param isEmpty true if no settings remain, so that the record is removed
      */
-    static Decision set(Cause cause, Optional<? extends PlaceRecord> before, PlaceRecord after, boolean isEmpty) {
+    static Decision ofSettings(
+            Cause cause, Optional<? extends PlaceRecord> before, PlaceRecord after, boolean isEmpty) {
         var outcome = new Outcome.Changed(after);
         return isEmpty
-                ? before.map(gone -> of(outcome, SeatEvent.Changed.removed(cause, gone)))
+                ? before.map(removed -> of(outcome, LibraryEvent.Changed.removed(cause, removed)))
                         .orElseGet(() -> of(outcome))
-                : of(outcome, new SeatEvent.Changed(cause, before.map(same -> same), Optional.of(after)));
+                : of(outcome, new LibraryEvent.Changed(cause, before.map(same -> same), Optional.of(after)));
     }
 }

@@ -1,13 +1,13 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,13 +16,13 @@ import java.util.Optional;
 final class DepartureRules {
 
     /** A gate passage that is reported later than this is assumed to come from a gate that was offline. */
-    private static final Duration LATE = Duration.ofMinutes(1);
+    private static final Duration REPORT_DELAY_MAX = Duration.ofMinutes(1);
 
     /** The minimum break that remains after an exit is reported late, because the report of the return may follow. */
-    private static final Duration CATCHING_UP = Duration.ofMinutes(5);
+    private static final Duration LATE_REPORT_GRACE = Duration.ofMinutes(5);
 
     /** The time allowed for returning after a gate exit, if leaving counts as a no-show and breaks are not allowed. */
-    private static final Duration RETURN_TIME = Duration.ofMinutes(15);
+    private static final Duration DEFAULT_RETURN_PERIOD = Duration.ofMinutes(15);
 
     private DepartureRules() {}
 
@@ -30,40 +30,49 @@ final class DepartureRules {
      * Starts a break, unless another member of the party is still there. If there are neither breaks nor a penalty for
      * leaving, the seat is kept, unless the user left before the reservation started.
      */
-    static Optional<SeatEvent> left(RuleContext context, Reservation there, UserId member, Instant time) {
-        if (there.status() != Reservation.Status.CHECKED_IN
-                || there.isAway()
-                || time.isBefore(ArrivalRules.presentSince(context, Proof.GATE, there))
-                || !context.now().isBefore(there.slot().end())) {
+    static Optional<LibraryEvent> applyExit(RuleContext context, Reservation reservation, UserId member, Instant time) {
+        if (reservation.status() != Reservation.Status.CHECKED_IN
+                || reservation.isAway()
+                || time.isBefore(ArrivalRules.presentSince(context, Proof.GATE, reservation))
+                || !context.now().isBefore(reservation.slot().end())) {
             return Optional.empty();
         }
-        boolean staysInUse = PartyPresence.staysInUse(context, there, member);
+        boolean staysInUse = PartyPresence.staysInUse(context, reservation, member);
         if (!staysInUse
-                && there.details().stay().lastArrival().filter(time::isBefore).isPresent()) {
+                && reservation
+                        .details()
+                        .stay()
+                        .lastArrival()
+                        .filter(time::isBefore)
+                        .isPresent()) {
             return Optional.empty();
         }
-        Optional<Instant> back = staysInUse
+        Optional<Instant> returnBy = staysInUse
                 ? Optional.empty()
-                : returnTime(context, there, PartyPresence.emptySince(context, there, time));
-        return back.map(deadline ->
-                        away(context, there, PartyPresence.afterLastExit(context, there, member, time), time, deadline))
-                .or(() -> PartyPresence.change(context, there, member, false));
+                : returnDeadline(context, reservation, PartyPresence.emptySince(context, reservation, time));
+        return returnBy.map(deadline -> startBreak(
+                        context,
+                        reservation,
+                        PartyPresence.afterLastExit(context, reservation, member, time),
+                        time,
+                        deadline))
+                .or(() -> PartyPresence.updatePresence(context, reservation, member, false));
     }
 
     /** Starts a break, without a penalty for the host, when the last guest who was there is no longer a member. */
-    static Optional<SeatEvent> lastGuestRemoved(RuleContext context, Reservation room) {
-        return returnTime(context, room, context.now())
-                .map(deadline -> away(context, room, room.withGuestLeftLast(true), context.now(), deadline));
+    static Optional<LibraryEvent> onLastGuestRemoved(RuleContext context, Reservation room) {
+        return returnDeadline(context, room, context.now())
+                .map(deadline -> startBreak(context, room, room.withGuestLeftLast(true), context.now(), deadline));
     }
 
     /** Restarts a break that the user had ended before leaving again, unless that would not prolong it. */
-    static Optional<SeatEvent> leftAgain(RuleContext context, Reservation away, UserId member, Instant time) {
-        return returnTime(context, away, time)
+    static Optional<LibraryEvent> restartBreak(RuleContext context, Reservation away, UserId member, Instant time) {
+        return returnDeadline(context, away, time)
                 .filter(away.checkInDeadline().orElseThrow()::isBefore)
-                .map(deadline -> away(
+                .map(deadline -> startBreak(
                         context,
                         away,
-                        PartyPresence.afterLastExit(context, away.cameBack(), member, time),
+                        PartyPresence.afterLastExit(context, away.afterReturn(), member, time),
                         time,
                         deadline));
     }
@@ -72,55 +81,56 @@ final class DepartureRules {
      * Returns the deadline for returning. A member who leaves before the start neither uses up the party's break nor
      * shortens its check-in window.
      */
-    private static Optional<Instant> returnTime(RuleContext context, Reservation there, Instant left) {
-        Optional<Instant> end = breakEnd(context, there, left);
-        Slot slot = there.slot();
-        if (!PartyPresence.isTracked(context, there) || !left.isBefore(slot.start())) {
+    private static Optional<Instant> returnDeadline(RuleContext context, Reservation reservation, Instant exitTime) {
+        Optional<Instant> end = breakEnd(context, reservation, exitTime);
+        Slot slot = reservation.slot();
+        if (!PartyPresence.isTracked(context, reservation) || !exitTime.isBefore(slot.start())) {
             return end;
         }
-        Reservation awaited = there.confirmed()
+        Reservation awaited = reservation
+                .asConfirmed()
                 .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
-                        context.about(slot), context.seatOf(there), there.user(), slot));
+                        context.forSlot(slot), context.seatOf(reservation), reservation.user(), slot));
         Instant deadline = context.state().policy().releasedAt(awaited).orElseThrow();
         return end.map(time -> time.isAfter(deadline) ? time : deadline);
     }
 
-    private static Optional<Instant> breakEnd(RuleContext context, Reservation there, Instant left) {
-        Optional<Duration> allowed = LocalDayRules.awayTime(context, there, left);
+    private static Optional<Instant> breakEnd(RuleContext context, Reservation reservation, Instant exitTime) {
+        Optional<Duration> allowed = LocalDayRules.breakLength(context, reservation, exitTime);
         if (allowed.isPresent()) {
-            return allowed.map(left::plus);
+            return allowed.map(exitTime::plus);
         }
-        if (neverCame(context, there, left)) {
-            return Optional.of(left);
+        if (leftBeforeStart(context, reservation, exitTime)) {
+            return Optional.of(exitTime);
         }
-        return context.rules(there).isOn(BookingRule.LEAVING_COUNTS)
-                ? Optional.of(left.plus(RETURN_TIME))
+        return context.rules(reservation).isEnabled(BookingRule.LEAVING_COUNTS)
+                ? Optional.of(exitTime.plus(DEFAULT_RETURN_PERIOD))
                 : Optional.empty();
     }
 
     /** Returns whether a delayed report of a gate entry checked in a user who had already left before the start. */
-    private static boolean neverCame(RuleContext context, Reservation there, Instant left) {
+    private static boolean leftBeforeStart(RuleContext context, Reservation reservation, Instant exitTime) {
         return context.has(Behaviour.DELAYED_GATE_REPORTS)
-                && there.isCheckedInByGate()
-                && left.isBefore(there.staySlot().start())
-                && !context.now().isBefore(there.slot().start());
+                && reservation.isCheckedInByGate()
+                && exitTime.isBefore(reservation.staySlot().start())
+                && !context.now().isBefore(reservation.slot().start());
     }
 
     private static boolean isReportedLate(RuleContext context, Instant passage) {
-        return passage.plus(LATE).isBefore(context.now());
+        return passage.plus(REPORT_DELAY_MAX).isBefore(context.now());
     }
 
-    private static SeatEvent away(
-            RuleContext context, Reservation before, Reservation after, Instant left, Instant back) {
-        Instant earliest = isReportedLate(context, left) ? context.now().plus(CATCHING_UP) : left;
+    private static LibraryEvent startBreak(
+            RuleContext context, Reservation before, Reservation after, Instant exitTime, Instant returnBy) {
+        Instant earliest = isReportedLate(context, exitTime) ? context.now().plus(LATE_REPORT_GRACE) : exitTime;
         // A delayed entry can check in a user who has already left. Any entry after that exit is then a return.
         Reservation away =
-                left.isBefore(ArrivalRules.checkInOfStay(context, before).orElseThrow())
-                        ? Stays.arrivedAt(context, after, left)
+                exitTime.isBefore(ArrivalRules.checkInOfStay(context, before).orElseThrow())
+                        ? Stays.withArrival(context, after, exitTime)
                         : after;
-        return SeatEvent.Changed.updated(
+        return LibraryEvent.Changed.updated(
                 Cause.WENT_AWAY,
                 before,
-                away.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)));
+                away.withCheckInDeadline(Optional.of(returnBy.isBefore(earliest) ? earliest : returnBy)));
     }
 }

@@ -1,21 +1,21 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.LocalPeriod;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LocalPeriod;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class DisplacedRequests {
     private final RuleContext context;
     private final SortedMap<Integer, Optional<Slot>> drawEntries = new TreeMap<>(); // the possible part, by number
     private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntries = new TreeMap<>();
-    private final List<DrawEntry> stoppedForGood = new ArrayList<>(); // they would resume at another local time
+    private final List<DrawEntry> entriesToRemove = new ArrayList<>(); // they would resume at another local time
     private final Calendars oldCalendars;
 
     private DisplacedRequests(RuleContext context) {
@@ -46,9 +46,9 @@ public final class DisplacedRequests {
     }
 
     /** Finds the requests that events will affect. Call it before they are applied. */
-    public static DisplacedRequests of(SeatState state, Instant now, List<SeatEvent> events) {
+    public static DisplacedRequests of(LibraryState state, Instant now, List<LibraryEvent> events) {
         var requests = new DisplacedRequests(new RuleContext(state, Actor.SYSTEM, now));
-        if (state.has(Behaviour.DISPLACED_REQUESTS) && (state.draws().size() > 0 || state.waitlistEntries() > 0)) {
+        if (state.has(Behaviour.DISPLACED_REQUESTS) && (state.draws().size() > 0 || state.waitlistSize() > 0)) {
             requests.find(events);
         }
         return requests;
@@ -70,22 +70,22 @@ public final class DisplacedRequests {
         return List.copyOf(waitlistEntries.keySet());
     }
 
-    private void find(List<SeatEvent> events) {
+    private void find(List<LibraryEvent> events) {
         Calendars calendars = oldCalendars;
         Map<SeatId, Seat> seats = new TreeMap<>();
-        for (SeatEvent event : events) {
-            if (event instanceof SeatEvent.Changed changed) {
+        for (LibraryEvent event : events) {
+            if (event instanceof LibraryEvent.Changed changed) {
                 if (changed.record() instanceof OpeningHours hours && changed.cause() == Cause.OPENING_HOURS_SET) {
                     calendars = changed.after().isPresent() ? calendars.with(hours) : calendars.without(hours.number());
                 } else if (changed.record() instanceof Seat seat
                         && changed.before().orElse(seat) instanceof Seat before
-                        && HopelessWaits.mayClose(before, seat)) {
+                        && UnsatisfiableWaitlistEntries.mayAffectAvailability(before, seat)) {
                     seats.put(seat.id(), seat);
                 } else if (changed.before().orElse(null) instanceof DrawEntry stopped
                         && !stopped.isActive()
                         && changed.after().orElse(null) instanceof DrawEntry resumed
                         && resumed.isActive()) {
-                    catchUp(resumed);
+                    applyMissedClosures(resumed);
                 }
             }
         }
@@ -98,30 +98,30 @@ public final class DisplacedRequests {
     }
 
     /** Applies the closures that were made while an entry was stopped. */
-    private void catchUp(DrawEntry resumed) {
-        Slot slot = resumed.wish().slot();
-        Optional<Slot> possible = new OpenTimes(context).longestPart(resumed.wish(), slot);
-        if (!possible.equals(Optional.of(context.rest(slot)))) {
+    private void applyMissedClosures(DrawEntry resumed) {
+        Slot slot = resumed.criteria().slot();
+        Optional<Slot> possible = new OpenTimes(context).longestPart(resumed.criteria(), slot);
+        if (!possible.equals(Optional.of(context.remainder(slot)))) {
             drawEntries.put(resumed.number(), possible);
         }
     }
 
     private void compare(DrawEntry entry, OpenTimes before, OpenTimes after) {
         Slot requested = entry.requestedSlot(before.calendar(entry.area()).zone());
-        Optional<Slot> possible = after.longestPart(entry.wish(), requested);
+        Optional<Slot> possible = after.longestPart(entry.criteria(), requested);
         Calendar old = before.calendar(entry.area());
         Calendar next = after.calendar(entry.area());
-        Slot shown = context.rest(entry.wish().slot());
+        Slot shown = context.remainder(entry.criteria().slot());
         // An entry can be made while its seats are closed, so what is possible may stay the same when its hours change.
-        boolean isRezoned = Displacement.hasOtherLocalTimes(old, next, requested);
-        boolean isChanged = !possible.equals(before.longestPart(entry.wish(), requested))
+        boolean hasZoneChanged = Displacement.hasOtherLocalTimes(old, next, requested);
+        boolean isChanged = !possible.equals(before.longestPart(entry.criteria(), requested))
                 || !possible.equals(Optional.of(shown))
-                        && !OpeningRules.openParts(old, shown).equals(OpeningRules.openParts(next, shown))
-                || isRezoned;
+                        && !OpeningHoursRules.openParts(old, shown).equals(OpeningHoursRules.openParts(next, shown))
+                || hasZoneChanged;
         if (isChanged && entry.isActive()) {
             drawEntries.put(entry.number(), possible);
-        } else if (isRezoned) {
-            stoppedForGood.add(entry);
+        } else if (hasZoneChanged) {
+            entriesToRemove.add(entry);
         }
     }
 
@@ -130,17 +130,17 @@ public final class DisplacedRequests {
         if (wanted.isEmpty() || entry.notified().isPresent() && entry.offer().isEmpty()) {
             return;
         }
-        BitSet seats = SpanOffers.numbers(context.state(), entry);
+        BitSet seats = SpanOffers.seatNumbers(context.state(), entry);
         if (entry.seat().isEmpty()) {
-            entry.needs()
+            entry.requirements()
                     .ifPresent(needs ->
                             seats.and(context.state().seatIndex().in(new Scope(entry.branch(), entry.area()), needs)));
         }
         Optional<Slot> possible = after.longestPart(seats, entry.user(), wanted.get());
         long lost = before.longestPart(seats, entry.user(), wanted.get())
-                        .map(Slot::micros)
+                        .map(Slot::lengthMicros)
                         .orElse(0L)
-                - possible.map(Slot::micros).orElse(0L);
+                - possible.map(Slot::lengthMicros).orElse(0L);
         Scope place = entry.seat()
                 .flatMap(context.state()::seat)
                 .map(Scope::of)
@@ -153,16 +153,16 @@ public final class DisplacedRequests {
     /**
      * Changes the affected requests. Call it after the events have been applied.
      *
-     * @param happens applies an event to the state
+     * @param eventSink applies an event to the state
      * @return the events that were applied
      */
-    List<SeatEvent> apply(Consumer<SeatEvent> happens) {
-        if (drawEntries.isEmpty() && waitlistEntries.isEmpty() && stoppedForGood.isEmpty()) {
+    List<LibraryEvent> apply(Consumer<LibraryEvent> eventSink) {
+        if (drawEntries.isEmpty() && waitlistEntries.isEmpty() && entriesToRemove.isEmpty()) {
             return List.of();
         }
-        List<SeatEvent> applied = new ArrayList<>();
-        Consumer<SeatEvent> apply = happens.andThen(applied::add);
-        stoppedForGood.forEach(entry -> apply.accept(SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
+        List<LibraryEvent> applied = new ArrayList<>();
+        Consumer<LibraryEvent> apply = eventSink.andThen(applied::add);
+        entriesToRemove.forEach(entry -> apply.accept(LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
         var open = new OpenTimes(context);
         drawEntries.forEach((number, possible) -> context.state()
                 .draws()
@@ -179,51 +179,54 @@ public final class DisplacedRequests {
     }
 
     /** Of two entries that have become equal, the older one stays, because it has the better position. */
-    private Optional<SeatEvent> removeDuplicate(WaitlistEntry entry) {
+    private Optional<LibraryEvent> removeDuplicate(WaitlistEntry entry) {
         return context.state().waitlistOf(entry.user()).stream()
-                .filter(other -> other.notified().isEmpty() && other.isLike(entry))
+                .filter(other -> other.notified().isEmpty() && other.isSameRequest(entry))
                 .sorted(Comparator.comparing(WaitlistEntry::id))
                 .skip(1)
                 .findFirst()
-                .map(younger -> SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, younger));
+                .map(newer -> LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, newer));
     }
 
-    private List<SeatEvent> displace(DrawEntry entry, Optional<Slot> possible, OpenTimes open) {
+    private List<LibraryEvent> displace(DrawEntry entry, Optional<Slot> possible, OpenTimes open) {
         Calendar calendar = open.calendar(entry.area());
         Slot requested = entry.requestedSlot(oldCalendars.at(entry.area()).zone());
-        boolean isRezoned = Displacement.hasOtherLocalTimes(oldCalendars.at(entry.area()), calendar, requested);
+        boolean hasZoneChanged = Displacement.hasOtherLocalTimes(oldCalendars.at(entry.area()), calendar, requested);
         LocalPeriod times =
-                isRezoned ? LocalPeriod.of(requested, calendar.zone()) : entry.requestedTimes(calendar.zone());
-        DrawEntry changed = entry.during(possible.orElse(entry.wish().slot()), times, calendar.zone());
+                hasZoneChanged ? LocalPeriod.of(requested, calendar.zone()) : entry.requestedTimes(calendar.zone());
+        DrawEntry changed = entry.withPeriod(possible.orElse(entry.criteria().slot()), times, calendar.zone());
         LocalDate day = DailyDraw.dayOf(calendar, possible.orElse(requested));
         if (context.state()
                 .draws()
                 .drawTime(entry.area(), day)
                 .filter(context.now()::isBefore)
                 .isPresent()) {
-            changed = changed.in(changed.wish(), changed.area(), day);
-        } else if (isRezoned) {
-            changed = changed.in(changed.wish(), changed.area(), DailyDraw.dayOf(calendar, requested));
+            changed = changed.forDraw(changed.criteria(), changed.area(), day);
+        } else if (hasZoneChanged) {
+            changed = changed.forDraw(changed.criteria(), changed.area(), DailyDraw.dayOf(calendar, requested));
         }
         if (possible.isPresent()) {
-            return List.of(SeatEvent.Changed.updated(Cause.DRAW_CHANGED, entry, changed));
+            return List.of(LibraryEvent.Changed.updated(Cause.DRAW_CHANGED, entry, changed));
         }
         if (entry.weekdays().isEmpty()) {
-            return List.of(SeatEvent.Changed.removed(Cause.DRAW_SKIPPED, entry));
+            return List.of(LibraryEvent.Changed.removed(Cause.DRAW_SKIPPED, entry));
         }
-        return RepeatingEntries.skip(context, entry, changed, open);
+        return RepeatingDrawEntries.skip(context, entry, changed, open);
     }
 
-    /** If the user can't wait for the open part, the entry keeps its period, and {@link HopelessWaits} says so. */
-    private Optional<SeatEvent> shorten(WaitlistEntry entry, Slot part) {
+    /**
+     * If the user can't wait for the open part, the entry keeps its period, and {@link UnsatisfiableWaitlistEntries}
+     * says so.
+     */
+    private Optional<LibraryEvent> shorten(WaitlistEntry entry, Slot part) {
         Slot span = entry.span().orElseThrow();
-        if (part.equals(context.rest(span))) {
-            return Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, entry));
+        if (part.equals(context.remainder(span))) {
+            return Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_CHANGED, entry, entry));
         }
-        WaitlistEntry shorter = entry.during(part);
+        WaitlistEntry shorter = entry.withPeriod(part);
         return entry.notified().isEmpty()
-                        && WaitlistRules.spanRefused(context, shorter, part).isEmpty()
-                ? Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shorter))
+                        && WaitlistRules.checkSpan(context, shorter, part).isEmpty()
+                ? Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shorter))
                 : Optional.empty();
     }
 }

@@ -1,13 +1,13 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.LocalPeriod;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LocalPeriod;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,19 +21,19 @@ import java.util.Optional;
 final class Displacement {
 
     /** The minimum remainder of a reservation that is worth keeping. */
-    static final Duration USABLE_MIN = Duration.ofMinutes(15);
+    static final Duration USABLE_DURATION_MIN = Duration.ofMinutes(15);
 
     private final RuleContext context;
-    private final List<Reservation> rezoned = new ArrayList<>();
+    private final List<Reservation> zoneChanged = new ArrayList<>();
     private final List<Affected> affected = new ArrayList<>();
 
     /**
      * A reservation that loses time.
      *
      * @param seat the seat after the change
-     * @param open the parts of the reservation's remaining time that stay available, in order
+     * @param openParts the parts of the reservation's remaining time that stay available, in order
      */
-    private record Affected(Reservation reservation, Seat seat, List<Slot> open) {}
+    private record Affected(Reservation reservation, Seat seat, List<Slot> openParts) {}
 
     /** Finds an equivalent seat for a reservation. */
     interface Relocation {
@@ -42,7 +42,7 @@ final class Displacement {
          *
          * @param made the reservations that the same change has already made
          */
-        Optional<Reservation> moved(Reservation from, List<Reservation> made);
+        Optional<Reservation> relocate(Reservation from, List<Reservation> made);
     }
 
     Displacement(RuleContext context) {
@@ -50,19 +50,19 @@ final class Displacement {
     }
 
     /** Adds the reservations that a change of their seat affects. Another area may have other opening hours. */
-    Displacement seatChanges(Seat before, Seat after) {
+    Displacement addSeatChange(Seat before, Seat after) {
         Calendar hours = context.calendar(context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS) ? after : before);
         return add(before, after, hours);
     }
 
     /** Adds the reservations that new opening hours of their seat affect. */
-    Displacement hoursChange(Seat seat, Calendar hours) {
+    Displacement addHoursChange(Seat seat, Calendar hours) {
         return add(seat, seat, hours);
     }
 
     /** Returns the number of reservations that keep their time, but have other local times in a new time zone. */
-    int rezonedCount() {
-        return rezoned.size();
+    int zoneChangedCount() {
+        return zoneChanged.size();
     }
 
     int count() {
@@ -72,18 +72,19 @@ final class Displacement {
     private Displacement add(Seat before, Seat after, Calendar hours) {
         Calendar oldHours = context.calendar(before);
         context.state().schedule(before.id()).stream()
-                .flatMap(schedule -> schedule.after(context.now(), Integer.MAX_VALUE).stream())
+                .flatMap(schedule -> schedule.endingAfter(context.now(), Integer.MAX_VALUE).stream())
                 .filter(each -> each.status().isOpen())
                 .forEach(each -> {
-                    Slot rest = context.rest(each.slot());
-                    boolean placeCloses = closes(oldHours, hours, rest);
-                    if (placeCloses || !before.isClosed(rest) && after.isClosed(rest)) {
+                    Slot remainder = context.remainder(each.slot());
+                    boolean placeCloses = becomesClosed(oldHours, hours, remainder);
+                    if (placeCloses || !before.isClosed(remainder) && after.isClosed(remainder)) {
                         // Staff may reserve outside opening hours, so the hours apply only if they have changed.
-                        List<Slot> open = placeCloses ? OpeningRules.openParts(hours, rest) : List.of(rest);
+                        List<Slot> open =
+                                placeCloses ? OpeningHoursRules.openParts(hours, remainder) : List.of(remainder);
                         affected.add(new Affected(each, after, openParts(after, open)));
                     } else if (context.has(Behaviour.DISPLACED_REQUESTS)
                             && hasOtherLocalTimes(oldHours, hours, each.slot())) {
-                        rezoned.add(each);
+                        zoneChanged.add(each);
                     }
                 });
         return this;
@@ -95,12 +96,12 @@ final class Displacement {
     }
 
     /** Returns whether a part of the slot becomes closed. Below level 3 the whole slot must have been open. */
-    private boolean closes(Calendar before, Calendar after, Slot slot) {
+    private boolean becomesClosed(Calendar before, Calendar after, Slot slot) {
         if (after.isOpen(slot.start(), slot.end())) {
             return false;
         }
         return context.has(Behaviour.PARTIAL_DISPLACEMENT)
-                ? OpeningRules.openParts(before, slot).stream()
+                ? OpeningHoursRules.openParts(before, slot).stream()
                         .anyMatch(part -> !after.isOpen(part.start(), part.end()))
                 : before.isOpen(slot.start(), slot.end());
     }
@@ -112,14 +113,14 @@ final class Displacement {
     /** Returns the parts of the slots in which the seat has neither a closure nor a loan. */
     static List<Slot> unblockedParts(Seat seat, List<Slot> slots) {
         List<Slot> parts = slots;
-        for (Slot blocked : seat.details().blocked().toList()) {
+        for (Slot blocked : seat.details().unavailablePeriods().toList()) {
             parts = parts.stream().flatMap(part -> part.without(blocked)).toList();
         }
         return parts;
     }
 
     /** Returns the events that shorten or cancel the affected reservations. */
-    List<SeatEvent> events() {
+    List<LibraryEvent> events() {
         return events((from, made) -> Optional.empty());
     }
 
@@ -127,30 +128,31 @@ final class Displacement {
      * Returns the events that shorten, move or cancel the affected reservations. A checked-in user stays until the
      * closure if enough time remains. Other users are moved if possible, because a move preserves all their time.
      */
-    List<SeatEvent> events(Relocation relocation) {
-        List<SeatEvent> events = new ArrayList<>();
+    List<LibraryEvent> events(Relocation relocation) {
+        List<LibraryEvent> events = new ArrayList<>();
         List<Reservation> made = new ArrayList<>();
         for (Affected each : affected) {
             Reservation from = each.reservation();
             Optional<Reservation> shorter = remainder(each).map(part -> shortened(each, part));
-            Optional<Reservation> moved = isSeated(from) && shorter.isPresent()
+            Optional<Reservation> moved = isCheckedIn(from) && shorter.isPresent()
                     ? Optional.empty()
-                    : relocation.moved(from, List.copyOf(made));
-            Reservation left = ChangeRules.left(context, from);
+                    : relocation.relocate(from, List.copyOf(made));
+            Reservation vacated = ReservationChangeRules.vacated(context, from);
             if (moved.isPresent()) {
                 made.add(moved.get());
-                events.add(SeatEvent.Changed.updated(Cause.MOVED, from, Stays.continued(context, left)));
-                events.add(SeatEvent.Changed.added(Cause.MOVED, moved.get()));
+                events.add(LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacated)));
+                events.add(LibraryEvent.Changed.added(Cause.MOVED, moved.get()));
             } else {
                 Cause cause = shorter.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
-                events.add(SeatEvent.Changed.updated(cause, from, interrupted(shorter.orElse(left))));
+                events.add(LibraryEvent.Changed.updated(cause, from, markInterrupted(shorter.orElse(vacated))));
             }
         }
-        for (Reservation each : rezoned) {
+        for (Reservation each : zoneChanged) {
             // An import can replace its reservations only while they are unchanged.
             boolean isAtRisk = each.status() == Reservation.Status.CONFIRMED
                     && each.details().source().isEmpty();
-            events.add(SeatEvent.Changed.updated(Cause.TIME_ZONE_CHANGED, each, isAtRisk ? interrupted(each) : each));
+            events.add(LibraryEvent.Changed.updated(
+                    Cause.TIME_ZONE_CHANGED, each, isAtRisk ? markInterrupted(each) : each));
         }
         return events;
     }
@@ -160,31 +162,31 @@ final class Displacement {
      * only the first part.
      */
     private Optional<Slot> remainder(Affected each) {
-        Instant from = context.fromNow(each.reservation().slot().start());
-        return each.open().stream()
+        Instant from = context.notBeforeNow(each.reservation().slot().start());
+        return each.openParts().stream()
                 .filter(part -> context.has(Behaviour.PARTIAL_DISPLACEMENT)
-                        && part.length().compareTo(USABLE_MIN) >= 0)
-                .filter(part -> !isSeated(each.reservation()) || part.start().equals(from))
-                .reduce((best, next) -> next.micros() > best.micros() ? next : best);
+                        && part.length().compareTo(USABLE_DURATION_MIN) >= 0)
+                .filter(part -> !isCheckedIn(each.reservation()) || part.start().equals(from))
+                .reduce((best, next) -> next.lengthMicros() > best.lengthMicros() ? next : best);
     }
 
-    private static boolean isSeated(Reservation reservation) {
+    private static boolean isCheckedIn(Reservation reservation) {
         return reservation.status() == Reservation.Status.CHECKED_IN;
     }
 
     /** Shortens the reservation to the given part. If it then starts later, it gets a new check-in deadline. */
     private Reservation shortened(Affected each, Slot part) {
         Reservation reservation = each.reservation();
-        if (part.start().equals(context.fromNow(reservation.slot().start()))) {
-            return reservation.until(part.end());
+        if (part.start().equals(context.notBeforeNow(reservation.slot().start()))) {
+            return reservation.withEnd(part.end());
         }
         return reservation
-                .in(part)
-                .withCheckInDeadline(
-                        BookingRuleChecks.checkInDeadline(context.about(part), each.seat(), reservation.user(), part));
+                .withSlot(part)
+                .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
+                        context.forSlot(part), each.seat(), reservation.user(), part));
     }
 
-    private Reservation interrupted(Reservation reservation) {
+    private Reservation markInterrupted(Reservation reservation) {
         return reservation.with(reservation.details().withInterrupted(context.has(Behaviour.PARTIAL_DISPLACEMENT)));
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
         BLOCKED,
         CLOSED;
 
-        public boolean opens() {
+        public boolean grantsAccess() {
             return this == RESERVED || this == LENT;
         }
     }
@@ -38,13 +38,13 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
     }
 
     /** @param holder empty for an unknown card, which gets the same answers as a user without a reservation */
-    public static DoorAccess of(SeatState state, SeatSchedule room, Optional<User> holder, Instant now) {
+    public static DoorAccess of(LibraryState state, SeatSchedule room, Optional<User> holder, Instant now) {
         if (isClosed(room.seat(), now)) {
             return new DoorAccess(Reason.CLOSED);
         }
-        return holder.flatMap(user -> reserved(new RuleContext(state, Actor.of(user), now), room)
-                        .or(() -> lent(state, room.seat(), user, now))
-                        .map(access -> user.standing().blocked() ? new DoorAccess(Reason.BLOCKED) : access))
+        return holder.flatMap(user -> byReservation(new RuleContext(state, Actor.of(user), now), room)
+                        .or(() -> byLoan(state, room.seat(), user, now))
+                        .map(access -> user.details().isBlocked() ? new DoorAccess(Reason.BLOCKED) : access))
                 .orElse(new DoorAccess(Reason.NOT_RESERVED));
     }
 
@@ -55,22 +55,23 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
                         .anyMatch(closure -> closure.slot().contains(now));
     }
 
-    private static Optional<DoorAccess> reserved(RuleContext context, SeatSchedule room) {
+    private static Optional<DoorAccess> byReservation(RuleContext context, SeatSchedule room) {
         UserId user = context.actor().user();
-        return room.after(context.now(), 1).stream()
+        return room.endingAfter(context.now(), 1).stream()
                 .filter(next -> next.status().isOpen() && isDue(context, room, next))
                 .filter(due -> due.user().equals(user) || due.party().isConfirmedBy(user))
                 .findFirst()
-                .map(due -> ofDue(context, due));
+                .map(due -> forDueReservation(context, due));
     }
 
-    private static DoorAccess ofDue(RuleContext context, Reservation due) {
+    private static DoorAccess forDueReservation(RuleContext context, Reservation due) {
         if (due.isPending()) {
             return new DoorAccess(Reason.PENDING);
         }
         boolean isPresent = due.status() == Reservation.Status.CHECKED_IN
                 && !due.isAway()
-                && PartyPresence.joined(context, due, context.actor().user()).isEmpty();
+                && PartyPresence.onMemberJoined(context, due, context.actor().user())
+                        .isEmpty();
         return new DoorAccess(Reason.RESERVED, isPresent ? Optional.empty() : Optional.of(due.id()));
     }
 
@@ -79,7 +80,7 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
         Instant now = context.now();
         Instant start = next.slot().start();
         return !now.isBefore(start)
-                || !now.isBefore(BookingRuleChecks.checkInFrom(context, next))
+                || !now.isBefore(BookingRuleChecks.earliestCheckIn(context, next))
                         && !isTakenByOthers(context, room, next)
                         && context.state().calendars().at(room.seat()).isOpen(now, start);
     }
@@ -91,7 +92,7 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
                 : room.isTaken(untilStart);
     }
 
-    private static Optional<DoorAccess> lent(SeatState state, Seat room, User user, Instant now) {
+    private static Optional<DoorAccess> byLoan(LibraryState state, Seat room, User user, Instant now) {
         return state.loans()
                 .loansOf(user.id())
                 .filter(loan -> !loan.isOver(now) && loan.term().slot().contains(now))

@@ -1,12 +1,12 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,80 +24,83 @@ import java.util.TreeSet;
 final class DrawParties {
 
     /** Limits the search for a cycle, so that a long chain of entries can't delay the draw. */
-    private static final int CIRCLE_MAX = 50;
+    private static final int CYCLE_SIZE_MAX = 50;
 
     /** The wishes with guests, by user. */
-    private final Map<UserId, List<SeatWish>> wishes = new TreeMap<>();
+    private final Map<UserId, List<SeatCriteria>> criteriaByUser = new TreeMap<>();
 
     /** For each user, another member of the group with a lower number. */
-    private final Map<Integer, Integer> lower = new TreeMap<>();
+    private final Map<Integer, Integer> parents = new TreeMap<>();
 
     DrawParties(List<DrawEntry> entries) {
         for (DrawEntry entry : entries) {
-            if (!entry.wish().party().guests().isEmpty()) {
-                wishes.computeIfAbsent(entry.user(), user -> new ArrayList<>()).add(entry.wish());
+            if (!entry.criteria().party().guests().isEmpty()) {
+                criteriaByUser
+                        .computeIfAbsent(entry.user(), user -> new ArrayList<>())
+                        .add(entry.criteria());
             }
-            for (Guest guest : entry.wish().party().guests()) {
-                int one = lowest(entry.user().value());
-                int other = lowest(guest.user().value());
+            for (Guest guest : entry.criteria().party().guests()) {
+                int one = findRoot(entry.user().value());
+                int other = findRoot(guest.user().value());
                 if (one != other) {
-                    lower.put(Math.max(one, other), Math.min(one, other));
+                    parents.put(Math.max(one, other), Math.min(one, other));
                 }
             }
         }
     }
 
     /** Returns the number of the entry's lot. */
-    int lotOf(DrawEntry entry) {
-        return lowest(entry.user().value());
+    int groupOf(DrawEntry entry) {
+        return findRoot(entry.user().value());
     }
 
-    private int lowest(int user) {
-        int lowest = user;
-        while (lower.containsKey(lowest)) {
-            lowest = lower.get(lowest);
+    private int findRoot(int user) {
+        int root = user;
+        while (parents.containsKey(root)) {
+            root = parents.get(root);
         }
-        for (int member = user; member != lowest; ) {
-            member = lower.put(member, lowest);
+        for (int member = user; member != root; ) {
+            member = parents.put(member, root);
         }
-        return lowest;
+        return root;
     }
 
     /**
      * Returns a room for the wish's time whose host is in one cycle with its user: each names the other as a guest,
      * directly or through others.
      */
-    Optional<Reservation> room(SeatState state, SeatWish wish) {
-        if (wish.party().guests().isEmpty()) {
+    Optional<Reservation> findSharedRoom(LibraryState state, SeatCriteria criteria) {
+        if (criteria.party().guests().isEmpty()) {
             return Optional.empty();
         }
-        return named(users(wish.party().guests()), wish.slot()).stream()
-                .filter(host -> !host.equals(wish.user()))
+        return transitiveGuests(guestIds(criteria.party().guests()), criteria.slot()).stream()
+                .filter(host -> !host.equals(criteria.user()))
                 .flatMap(host -> state.reservationsOf(host).stream())
-                .filter(room -> room.status().isOpen() && room.slot().overlaps(wish.slot()))
+                .filter(room -> room.status().isOpen() && room.slot().overlaps(criteria.slot()))
                 .filter(room -> room.party()
-                        .guest(wish.user())
+                        .guest(criteria.user())
                         .filter(Guest::hasDeclined)
                         .isEmpty())
-                .filter(room -> named(users(room.party().guests()), wish.slot()).contains(wish.user()))
+                .filter(room -> transitiveGuests(guestIds(room.party().guests()), criteria.slot())
+                        .contains(criteria.user()))
                 .findFirst();
     }
 
     /** Returns the guests, and everybody whom they name for that time, directly or through others. */
-    private SortedSet<UserId> named(List<UserId> guests, Slot slot) {
+    private SortedSet<UserId> transitiveGuests(List<UserId> guests, Slot slot) {
         var found = new TreeSet<>(guests);
         var unvisited = new ArrayDeque<>(guests);
-        while (!unvisited.isEmpty() && found.size() < CIRCLE_MAX) {
-            wishes.getOrDefault(unvisited.remove(), List.of()).stream()
-                    .filter(wish -> wish.slot().overlaps(slot))
-                    .flatMap(wish -> users(wish.party().guests()).stream())
+        while (!unvisited.isEmpty() && found.size() < CYCLE_SIZE_MAX) {
+            criteriaByUser.getOrDefault(unvisited.remove(), List.of()).stream()
+                    .filter(criteria -> criteria.slot().overlaps(slot))
+                    .flatMap(criteria -> guestIds(criteria.party().guests()).stream())
                     .filter(found::add)
                     .forEach(unvisited::add);
         }
         return found;
     }
 
-    private static List<UserId> users(List<Guest> guests) {
+    private static List<UserId> guestIds(List<Guest> guests) {
         return guests.stream()
                 .filter(guest -> !guest.hasDeclined())
                 .map(Guest::user)

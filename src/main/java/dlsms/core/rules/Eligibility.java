@@ -1,11 +1,11 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.TermsOfUse;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.UserId;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 final class Eligibility {
 
     /** The requirements of each path, in the order in which they are checked. */
-    private static final Map<BookingPath, Requirement[]> ORDER = new EnumMap<>(BookingPath.class);
+    private static final Map<BookingPath, Requirement[]> REQUIREMENTS_BY_PATH = new EnumMap<>(BookingPath.class);
 
     static {
         for (BookingPath path : BookingPath.values()) {
-            ORDER.put(
+            REQUIREMENTS_BY_PATH.put(
                     path,
                     Stream.of(Requirement.values())
-                            .filter(each -> each.on(path) != Requirement.Cell.N)
-                            .sorted(Comparator.comparing(each -> each.on(path)))
+                            .filter(each -> each.cellFor(path) != Requirement.Cell.N)
+                            .sorted(Comparator.comparing(each -> each.cellFor(path)))
                             .toArray(Requirement[]::new));
         }
     }
@@ -36,9 +36,9 @@ final class Eligibility {
      * Refuses a command for which the user must first accept the terms of use. This is not a {@link Requirement},
      * because those are checked again for offers, draws and guests, when the user can't be asked.
      */
-    static Optional<Outcome.Rejected> refusedByTerms(RuleContext context, SeatCommand command) {
+    static Optional<Outcome.Rejected> checkTermsAccepted(RuleContext context, LibraryCommand command) {
         UserId actor = context.actor().user();
-        if (context.actor().staff() || !TermsRules.areNeededFor(command, actor)) {
+        if (context.actor().isStaff() || !TermsRules.requiresAcceptance(command, actor)) {
             return Optional.empty();
         }
         TermsOfUse terms = context.state().terms();
@@ -52,81 +52,82 @@ final class Eligibility {
     }
 
     /** Returns the refusal for the first requirement that the request doesn't meet. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {
-        boolean isStaff = context.actor().staff();
-        return first(RuledRequest.of(context, seat, request), each -> !isStaff || !each.isRuleForUsers());
+    static Optional<Outcome.Rejected> checkAll(RuleContext context, Seat seat, SeatRequest request) {
+        boolean isStaff = context.actor().isStaff();
+        return firstRefusal(BookingAttempt.of(context, seat, request), each -> !isStaff || !each.exemptsStaff());
     }
 
-    /** Like {@link #refused}, but assumes that the seat is free. */
-    static Optional<Outcome.Rejected> refusedIfFree(RuleContext context, Seat seat, SeatRequest request) {
-        boolean isStaff = context.actor().staff();
-        return first(
-                RuledRequest.of(context, seat, request),
-                each -> each != Requirement.FREE_SEAT && (!isStaff || !each.isRuleForUsers()));
+    /** Like {@link #checkAll}, but assumes that the seat is free. */
+    static Optional<Outcome.Rejected> checkAssumingFree(RuleContext context, Seat seat, SeatRequest request) {
+        boolean isStaff = context.actor().isStaff();
+        return firstRefusal(
+                BookingAttempt.of(context, seat, request),
+                each -> each != Requirement.FREE_SEAT && (!isStaff || !each.exemptsStaff()));
     }
 
-    /** Like {@link #refused}, but checks only the rules that bind users, and not whether the seat is available. */
-    static Optional<Outcome.Rejected> refusedByRules(RuleContext context, Seat seat, SeatRequest request) {
-        return refusedByRules(RuledRequest.of(context, seat, request));
+    /** Like {@link #checkAll}, but checks only the rules that bind users, and not whether the seat is available. */
+    static Optional<Outcome.Rejected> checkRules(RuleContext context, Seat seat, SeatRequest request) {
+        return checkRules(BookingAttempt.of(context, seat, request));
     }
 
-    static Optional<Outcome.Rejected> refusedByRules(RuledRequest asked) {
-        return asked.context().actor().staff()
+    static Optional<Outcome.Rejected> checkRules(BookingAttempt attempt) {
+        return attempt.context().actor().isStaff()
                 ? Optional.empty()
-                : first(asked, each -> each.isRuleForUsers() && each != Requirement.DRAW_OVER);
+                : firstRefusal(attempt, each -> each.exemptsStaff() && each != Requirement.DRAW_OVER);
     }
 
-    private static Optional<Outcome.Rejected> first(RuledRequest asked, Predicate<Requirement> applies) {
-        for (Requirement requirement : ORDER.get(asked.path())) {
-            Optional<Outcome.Rejected> refused = applies.test(requirement) && requirement.appliesTo(asked)
-                    ? check(requirement, asked)
+    private static Optional<Outcome.Rejected> firstRefusal(BookingAttempt attempt, Predicate<Requirement> applies) {
+        for (Requirement requirement : REQUIREMENTS_BY_PATH.get(attempt.path())) {
+            Optional<Outcome.Rejected> refusal = applies.test(requirement) && requirement.appliesTo(attempt)
+                    ? check(requirement, attempt)
                     : Optional.empty();
-            if (refused.isPresent()) {
-                return refused;
+            if (refusal.isPresent()) {
+                return refusal;
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> check(Requirement requirement, RuledRequest asked) {
-        boolean isExtension = asked.path() == BookingPath.EXTEND;
+    private static Optional<Outcome.Rejected> check(Requirement requirement, BookingAttempt attempt) {
+        boolean isExtension = attempt.path() == BookingPath.EXTEND;
         return switch (requirement) {
-            case VALID_TIME -> Availability.invalidTime(asked);
-            case APPROVAL -> PartyRules.extensionRefused(asked);
-            case DRAW_OVER -> DailyDraw.underWay(asked);
-            case FREE_SEAT -> Availability.seatRefused(asked);
-            case STANDING -> UserRules.refused(asked.context(), asked.user(), asked.seat());
-            case GROUP -> asked.onEachDay(day -> BookingRuleChecks.wrongGroup(day.rules()));
-            case NOTICE -> DeadlineRules.wrongNotice(asked);
-            case SLOTS -> SlotRules.refused(asked.asRequested());
+            case VALID_TIME -> AvailabilityChecks.checkTime(attempt);
+            case APPROVAL -> PartyRules.checkExtension(attempt);
+            case DRAW_OVER -> DailyDraw.checkNotInProgress(attempt);
+            case FREE_SEAT -> AvailabilityChecks.checkSeat(attempt);
+            case STANDING -> UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat());
+            case GROUP -> attempt.checkEachDay(day -> BookingRuleChecks.checkGroup(day.rules()));
+            case NOTICE -> DeadlineRules.checkLeadTime(attempt);
+            case SLOTS -> SlotRules.check(attempt.asRequested());
             case LENGTH ->
                 isExtension
-                        ? ExtensionRules.tooLong(asked.asRequested())
-                        : BookingRuleChecks.wrongTime(asked.asRequested());
+                        ? ExtensionRules.checkMaxLength(attempt.asRequested())
+                        : BookingRuleChecks.checkLengthAndStart(attempt.asRequested());
             case HOURS_AHEAD ->
-                asked.onEachDay(day ->
-                        DeadlineRules.tooEarlyToAsk(day.rules(), asked.slot().start(), asked.now()));
-            case FREE_GUESTS -> GuestChecks.busyGuest(asked);
-            case ONE_ROOM -> GuestChecks.inAnotherRoom(asked);
-            case SEATS_AT_A_TIME -> BookingRuleChecks.hasSeatThen(asked, asked.added());
-            case OPEN_RESERVATIONS -> BookingRuleChecks.tooMany(asked);
-            case GAP -> BookingRuleChecks.tooClose(asked);
-            case OPENING_HOURS -> LocalDayRules.closed(asked);
-            case DAYS_AHEAD -> asked.onEachDay(LocalDayRules::tooEarlyToAsk);
-            case DAILY_QUOTA -> Exemptions.checkQuota(asked, Eligibility::tooMuchOfAnyDay);
-            case PERIOD_QUOTA -> Exemptions.checkQuota(asked, PeriodRules::refused);
+                attempt.checkEachDay(day -> DeadlineRules.checkHoursAhead(
+                        day.rules(), attempt.slot().start(), attempt.now()));
+            case FREE_GUESTS -> GuestChecks.checkGuestsAvailable(attempt);
+            case ONE_ROOM -> GuestChecks.checkNoOtherMeeting(attempt);
+            case SEATS_AT_A_TIME -> BookingRuleChecks.checkSimultaneousSeats(attempt, attempt.addedSlot());
+            case OPEN_RESERVATIONS -> BookingRuleChecks.checkOpenReservations(attempt);
+            case GAP -> BookingRuleChecks.checkGap(attempt);
+            case OPENING_HOURS -> LocalDayRules.checkOpeningHours(attempt);
+            case DAYS_AHEAD -> attempt.checkEachDay(LocalDayRules::checkDaysAhead);
+            case DAILY_QUOTA -> QuotaExemptions.checkQuota(attempt, Eligibility::checkDailyQuotas);
+            case PERIOD_QUOTA -> QuotaExemptions.checkQuota(attempt, PeriodQuotaRules::check);
             case PEOPLE ->
-                asked.onEachDay(day -> PartyRules.refused(
+                attempt.checkEachDay(day -> PartyRules.check(
                         day.context(),
                         day.seat(),
                         day.request(),
-                        asked.request().party()));
-            case CAPACITY -> Availability.full(asked);
+                        attempt.request().party()));
+            case CAPACITY -> AvailabilityChecks.checkCapacity(attempt);
         };
     }
 
-    private static Optional<Outcome.Rejected> tooMuchOfAnyDay(RuledRequest asked) {
-        return LocalDayRules.tooMuchOfADay(asked)
-                .or(() -> asked.onEachDay(day -> day == asked ? Optional.empty() : LocalDayRules.tooMuchOfADay(day)));
+    private static Optional<Outcome.Rejected> checkDailyQuotas(BookingAttempt attempt) {
+        return LocalDayRules.checkDailyQuota(attempt)
+                .or(() -> attempt.checkEachDay(
+                        day -> day == attempt ? Optional.empty() : LocalDayRules.checkDailyQuota(day)));
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountHistory;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawPriority;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountHistory;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,38 +21,38 @@ import java.util.stream.Stream;
 final class FollowUps {
 
     /** A stay that was interrupted sooner than this after its start returns its draw priority. */
-    private static final Duration HARDLY_USED = Duration.ofMinutes(30);
+    private static final Duration PRIORITY_REFUND_PERIOD = Duration.ofMinutes(30);
 
     /** More reservations than a seat has in a day. */
-    private static final int GAPS_MAX = 100;
+    private static final int RESERVATIONS_SCANNED_MAX = 100;
 
     private final RuleContext context;
-    private final Consumer<SeatEvent> happens;
-    private final List<SeatEvent> applied = new ArrayList<>();
+    private final Consumer<LibraryEvent> eventSink;
+    private final List<LibraryEvent> applied = new ArrayList<>();
 
-    private FollowUps(RuleContext context, Consumer<SeatEvent> happens) {
+    private FollowUps(RuleContext context, Consumer<LibraryEvent> eventSink) {
         this.context = context;
-        this.happens = happens;
+        this.eventSink = eventSink;
     }
 
     /**
      * Applies the changes that follow from events.
      *
      * @param events the decision's events, which have already been applied
-     * @param happens applies an event to the state
+     * @param eventSink applies an event to the state
      * @return the further events that were applied
      */
-    static List<SeatEvent> apply(RuleContext context, List<SeatEvent> events, Consumer<SeatEvent> happens) {
-        var followUps = new FollowUps(context, happens);
-        for (SeatEvent event : events) {
-            if (event instanceof SeatEvent.Changed changed) {
-                followUps.follow(changed);
+    static List<LibraryEvent> apply(RuleContext context, List<LibraryEvent> events, Consumer<LibraryEvent> eventSink) {
+        var followUps = new FollowUps(context, eventSink);
+        for (LibraryEvent event : events) {
+            if (event instanceof LibraryEvent.Changed changed) {
+                followUps.handle(changed);
             }
         }
         return followUps.applied;
     }
 
-    private void follow(SeatEvent.Changed changed) {
+    private void handle(LibraryEvent.Changed changed) {
         if (changed.record() instanceof Reservation after) {
             if (changed.before().isEmpty()) {
                 after.party().confirmedGuests().forEach(this::withdrawIfBlocked);
@@ -61,10 +61,10 @@ final class FollowUps {
                     after.party().guests().forEach(guest -> spendAgain(after, guest.user()));
                 }
             } else {
-                follow(changed.cause(), (Reservation) changed.before().get(), after);
+                handle(changed.cause(), (Reservation) changed.before().get(), after);
             }
         } else if (changed.record() instanceof User user) {
-            if (user.standing().blocked()) {
+            if (user.details().isBlocked()) {
                 withdrawIfBlocked(user.id());
             }
         } else if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
@@ -72,7 +72,7 @@ final class FollowUps {
         }
     }
 
-    private void follow(Cause cause, Reservation before, Reservation after) {
+    private void handle(Cause cause, Reservation before, Reservation after) {
         if (before.status().isOpen() != after.status().isOpen() || cause == Cause.NO_SHOW_WITHDRAWN) {
             settleDrawPriority(cause, after, after.user());
             after.party().guests().forEach(guest -> settleDrawPriority(cause, after, guest.user()));
@@ -81,26 +81,26 @@ final class FollowUps {
             return;
         }
         if (cause == Cause.COMPLETED) {
-            PartyPresence.staysOn(context, before).ifPresent(this::apply);
+            PartyPresence.checkInNextReservation(context, before).ifPresent(this::apply);
         } else if (cause == Cause.NO_SHOW) {
-            after.party().confirmedGuests().forEach(guest -> rememberMissed(after, guest));
+            after.party().confirmedGuests().forEach(guest -> recordMissedMeeting(after, guest));
         } else if (cause == Cause.REPORTED_EMPTY && !before.isAway()) {
-            inUse(after)
-                    .flatMap(room -> PartyPresence.reportedEmpty(context, room))
+            findCheckedIn(after)
+                    .flatMap(room -> PartyPresence.onReportedEmpty(context, room))
                     .ifPresent(this::apply);
         } else if (!before.party().confirmedGuests().equals(after.party().confirmedGuests())) {
             context.state()
                     .reservation(after.id())
-                    .flatMap(room -> RemovedGuests.removed(context, before, room))
+                    .flatMap(room -> RemovedGuests.recordRemoval(context, before, room))
                     .ifPresent(this::apply);
-            inUse(after)
-                    .flatMap(room -> PartyPresence.membersChanged(context, before, room))
+            findCheckedIn(after)
+                    .flatMap(room -> PartyPresence.onMembersChanged(context, before, room))
                     .ifPresent(this::apply);
         }
     }
 
     /** Returns the reservation as it is after all events, if it is checked in. */
-    private Optional<Reservation> inUse(Reservation changed) {
+    private Optional<Reservation> findCheckedIn(Reservation changed) {
         return context.state().reservation(changed.id()).filter(room -> room.status() == Reservation.Status.CHECKED_IN);
     }
 
@@ -109,23 +109,29 @@ final class FollowUps {
         Seat seat = context.state().seat(reported.id()).orElseThrow();
         Instant end = reported.details().report().orElseThrow().period().end();
         Stream<Instant> later =
-                context.state().schedule(seat.id()).orElseThrow().after(context.now(), GAPS_MAX).stream()
+                context
+                        .state()
+                        .schedule(seat.id())
+                        .orElseThrow()
+                        .endingAfter(context.now(), RESERVATIONS_SCANNED_MAX)
+                        .stream()
                         .map(each -> each.slot().end())
                         .filter(end::isAfter);
         Stream.concat(Stream.of(context.now()), later)
                 .toList()
-                .forEach(from -> ClosingRules.offerFreeTime(context, seat, from).forEach(this::apply));
+                .forEach(from ->
+                        SeatChangeRules.offerFreeTime(context, seat, from).forEach(this::apply));
     }
 
-    private void rememberMissed(Reservation room, UserId guest) {
+    private void recordMissedMeeting(Reservation room, UserId guest) {
         var missed = new AccountHistory.MissedMeeting(room.id(), room.slot().end());
         context.state()
                 .user(guest)
                 .filter(user -> !user.isErased())
-                .ifPresent(user -> apply(SeatEvent.Changed.updated(
+                .ifPresent(user -> apply(LibraryEvent.Changed.updated(
                         Cause.USE_COUNTED,
                         user,
-                        user.with(user.standing().history().with(missed)))));
+                        user.with(user.details().history().with(missed)))));
     }
 
     /** Withdraws a blocked guest's confirmations. Rooms that are in use keep them. */
@@ -136,24 +142,24 @@ final class FollowUps {
                     .confirmedBy(guest)
                     .filter(room -> room.status() == Reservation.Status.CONFIRMED)
                     .toList()
-                    .forEach(room -> apply(PartyRules.declined(context, room, guest)));
+                    .forEach(room -> apply(PartyRules.declineEvent(context, room, guest)));
         }
     }
 
-    private void settleDrawPriority(Cause cause, Reservation over, UserId member) {
+    private void settleDrawPriority(Cause cause, Reservation ended, UserId member) {
         Optional<User> user = context.state().user(member);
         if (user.isEmpty()
-                || over.isContinued()
-                || user.get().standing().history().drawPriority().spent().isEmpty()) {
+                || ended.isContinued()
+                || user.get().details().history().drawPriority().spent().isEmpty()) {
             return;
         }
-        DrawPriority priority = user.get().standing().history().drawPriority();
-        boolean mayResume = over.details().stay().resumableUntil().isPresent();
-        if (wasTakenAway(cause, over)) {
-            setPriority(user.get(), priority.returned(over.stayId(), mayResume));
+        DrawPriority priority = user.get().details().history().drawPriority();
+        boolean mayResume = ended.details().stay().resumableUntil().isPresent();
+        if (wasEndedByLibrary(cause, ended)) {
+            setPriority(user.get(), priority.refunded(ended.stayId(), mayResume));
         } else if (cause != Cause.NO_SHOW
-                && (!mayResume || over.checkedIn().isPresent())) { // otherwise it may be undone or withdrawn
-            setPriority(user.get(), priority.settled(over.stayId()));
+                && (!mayResume || ended.checkedIn().isPresent())) { // otherwise it may be undone or withdrawn
+            setPriority(user.get(), priority.withoutSpent(ended.stayId()));
         }
     }
 
@@ -161,31 +167,31 @@ final class FollowUps {
         context.state()
                 .user(member)
                 .ifPresent(user -> setPriority(
-                        user, user.standing().history().drawPriority().resumed(resumed.stayId())));
+                        user, user.details().history().drawPriority().spentAgain(resumed.stayId())));
     }
 
     private void setPriority(User user, DrawPriority priority) {
-        AccountHistory history = user.standing().history();
+        AccountHistory history = user.details().history();
         if (!priority.equals(history.drawPriority())) {
-            apply(SeatEvent.Changed.updated(Cause.DRAW_LOSSES_COUNTED, user, user.with(history.with(priority))));
+            apply(LibraryEvent.Changed.updated(Cause.DRAW_LOSSES_COUNTED, user, user.with(history.with(priority))));
         }
     }
 
     /** Returns whether the library or a fault ended the stay before it was of use. */
-    private boolean wasTakenAway(Cause cause, Reservation over) {
+    private boolean wasEndedByLibrary(Cause cause, Reservation ended) {
         boolean isByLibrary = switch (cause) {
-            case CANCELLED -> over.details().stay().resumableUntil().isEmpty();
+            case CANCELLED -> ended.details().stay().resumableUntil().isEmpty();
             case APPROVAL_REFUSED, NOT_APPROVED, CHECK_IN_IMPOSSIBLE -> true;
-            case NO_SHOW_WITHDRAWN -> context.now().isBefore(over.slot().end());
+            case NO_SHOW_WITHDRAWN -> context.now().isBefore(ended.slot().end());
             default -> false;
         };
-        Reservation used = over.asUsed();
-        return (isByLibrary || over.details().interrupted())
-                && (!used.status().blocks() || used.staySlot().length().compareTo(HARDLY_USED) < 0);
+        Reservation used = ended.asUsed();
+        return (isByLibrary || ended.details().interrupted())
+                && (!used.status().occupiesSeat() || used.staySlot().length().compareTo(PRIORITY_REFUND_PERIOD) < 0);
     }
 
-    private void apply(SeatEvent event) {
-        happens.accept(event);
+    private void apply(LibraryEvent event) {
+        eventSink.accept(event);
         applied.add(event);
     }
 }

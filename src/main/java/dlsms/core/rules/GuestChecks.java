@@ -1,17 +1,17 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,11 +26,11 @@ final class GuestChecks {
      *
      * @param confirmed the rooms that the same command has confirmed
      */
-    static Optional<Outcome.Rejected> refused(
+    static Optional<Outcome.Rejected> check(
             RuleContext context, UserId guest, Reservation room, List<Reservation> confirmed) {
         return isBlocked(context, guest)
                 ? Optional.of(Refusal.BLOCKED.rejected())
-                : refused(context, context.seatOf(room), request(guest, room).after(confirmed));
+                : check(context, context.seatOf(room), request(guest, room).withUncommitted(confirmed));
     }
 
     /** Returns whether the account counts for no party, because it is blocked. */
@@ -38,29 +38,30 @@ final class GuestChecks {
         return context.has(Behaviour.BLOCKED_GUESTS_EXCLUDED)
                 && context.state()
                         .user(guest)
-                        .filter(user -> user.standing().blocked())
+                        .filter(user -> user.details().isBlocked())
                         .isPresent();
     }
 
     private static SeatRequest request(UserId guest, Reservation room) {
-        return new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyWish.ALONE);
+        return new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyRequest.ALONE);
     }
 
-    private static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {
+    private static Optional<Outcome.Rejected> check(RuleContext context, Seat seat, SeatRequest request) {
         // Below level 3 the rules for users did not apply to guests.
-        RuleContext asker = context.has(Behaviour.RULES_BIND_GUESTS)
+        RuleContext guestContext = context.has(Behaviour.RULES_BIND_GUESTS)
                 ? context
                 : new RuleContext(context.state(), Actor.SYSTEM, context.now());
-        return Eligibility.refused(asker, seat, request);
+        return Eligibility.checkAll(guestContext, seat, request);
     }
 
     /** Refuses a host's request if a guest who has confirmed could not confirm the new time. */
-    static Optional<Outcome.Rejected> busyGuest(RuledRequest asked) {
-        return asked.request().party().guests().stream()
+    static Optional<Outcome.Rejected> checkGuestsAvailable(BookingAttempt attempt) {
+        return attempt.request().party().guests().stream()
                 .filter(Guest::hasConfirmed)
-                .flatMap(guest -> refused(asked.context(), asked.seat(), request(guest.user(), room(asked))).stream())
+                .flatMap(guest ->
+                        check(attempt.context(), attempt.seat(), request(guest.user(), room(attempt))).stream())
                 .findFirst()
-                .map(why -> why.refusal() == Refusal.GUEST_BUSY || why.refusal() == Refusal.HAS_SEAT_THEN
+                .map(rejected -> rejected.refusal() == Refusal.GUEST_BUSY || rejected.refusal() == Refusal.HAS_SEAT_THEN
                         ? Refusal.GUEST_ELSEWHERE.rejected()
                         : Refusal.GUEST_OVER_LIMIT.rejected());
     }
@@ -69,34 +70,37 @@ final class GuestChecks {
      * Returns the room reservation with the slot to check: the whole time if quotas apply to guests, and otherwise only
      * the added time, which is all that can conflict.
      */
-    private static Reservation room(RuledRequest asked) {
-        return asked.request()
-                .instead()
-                .orElseGet(() -> ReservationRules.reservation(
-                        asked.context(), asked.seat().id(), asked.request()))
-                .in(asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS) ? asked.slot() : asked.added());
+    private static Reservation room(BookingAttempt attempt) {
+        return attempt.request()
+                .replaced()
+                .orElseGet(() -> ReservationRules.newReservation(
+                        attempt.context(), attempt.seat().id(), attempt.request()))
+                .withSlot(
+                        attempt.rules().isEnabled(BookingRule.LIMITS_FOR_GUESTS)
+                                ? attempt.slot()
+                                : attempt.addedSlot());
     }
 
     /** Refuses a guest who has another meeting at the same time. Below level 3 meetings of the same host are exempt. */
-    static Optional<Outcome.Rejected> inAnotherRoom(RuledRequest asked) {
-        SeatState state = asked.context().state();
-        Stream<Reservation> hosted = state.reservationsOf(asked.user()).stream()
+    static Optional<Outcome.Rejected> checkNoOtherMeeting(BookingAttempt attempt) {
+        LibraryState state = attempt.context().state();
+        Stream<Reservation> hosted = state.reservationsOf(attempt.user()).stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
-        return Stream.concat(meetings(asked), hosted)
-                .filter(each -> asked.context().has(Behaviour.RULES_BIND_GUESTS)
-                        ? !asked.request().isSameStay(each)
-                        : !each.user().equals(asked.old().user()))
+        return Stream.concat(meetings(attempt), hosted)
+                .filter(each -> attempt.context().has(Behaviour.RULES_BIND_GUESTS)
+                        ? !attempt.request().isSameStay(each)
+                        : !each.user().equals(attempt.replaced().user()))
                 .map(Reservation::slot)
-                .filter(asked.slot()::overlaps)
+                .filter(attempt.slot()::overlaps)
                 .findFirst()
                 .map(Refusal.GUEST_BUSY::rejected);
     }
 
     /** Returns the open reservations whose invitation the user has confirmed. */
-    static Stream<Reservation> meetings(RuledRequest asked) {
-        Stream<Reservation> confirmed = asked.context().state().parties().confirmedBy(asked.user());
-        return asked.path() == BookingPath.GUEST
-                ? Stream.concat(confirmed, asked.request().made().stream())
+    static Stream<Reservation> meetings(BookingAttempt attempt) {
+        Stream<Reservation> confirmed = attempt.context().state().parties().confirmedBy(attempt.user());
+        return attempt.path() == BookingPath.GUEST
+                ? Stream.concat(confirmed, attempt.request().uncommitted().stream())
                 : confirmed;
     }
 
@@ -107,22 +111,22 @@ final class GuestChecks {
      */
     static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
         if (!context.has(Behaviour.BINDING_GUEST_CONFIRMATIONS)
-                || context.actor().staff()
-                || confirmations(after) >= confirmations(room.party())) {
+                || context.actor().isStaff()
+                || countConfirmations(after) >= countConfirmations(room.party())) {
             return false;
         }
-        boolean leavesTooFew = confirmations(after) < after.confirmationsNeeded();
+        boolean leavesTooFew = countConfirmations(after) < after.confirmationsNeeded();
         if (room.status() == Reservation.Status.CHECKED_IN) {
-            return leavesTooFew || context.rules(room).isOn(BookingRule.LIMITS_FOR_GUESTS);
+            return leavesTooFew || context.rules(room).isEnabled(BookingRule.LIMITS_FOR_GUESTS);
         }
         return leavesTooFew
                 && !room.isPending()
                 && context.actor().user().equals(room.user())
                 && (!context.now().isBefore(room.slot().start())
-                        || DeadlineRules.tooLateToCancel(context, room).isPresent());
+                        || DeadlineRules.checkCancelDeadline(context, room).isPresent());
     }
 
-    private static long confirmations(Party party) {
+    private static long countConfirmations(Party party) {
         return party.guests().stream().filter(Guest::hasConfirmed).count();
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.command.ImportReservations.Row;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.command.ImportReservations.Row;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +20,16 @@ public final class ImportConflicts {
     private ImportConflicts() {}
 
     /** Returns why the row can't be imported even if no other reservation has its seat. */
-    public static Optional<Outcome.Rejected> obstacle(SeatState state, Instant now, Row row) {
-        if (state.accounts().orErased(row.user()).isErased()) {
+    public static Optional<Outcome.Rejected> checkImportable(LibraryState state, Instant now, Row row) {
+        if (state.accounts().getOrPlaceholder(row.user()).isErased()) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
         // A row that ends during a long import is accepted, and the next tick completes it.
         return state.policy()
-                .refuses(row.slot(), now)
-                .filter(why -> why.refusal() != Refusal.ALREADY_OVER)
-                .or(() -> Availability.closed(state.seat(row.seat()).orElseThrow(), row.slot()));
+                .check(row.slot(), now)
+                .filter(rejected -> rejected.refusal() != Refusal.ALREADY_OVER)
+                .or(() ->
+                        AvailabilityChecks.checkSeatOpen(state.seat(row.seat()).orElseThrow(), row.slot()));
     }
 
     /**
@@ -38,17 +39,17 @@ public final class ImportConflicts {
      * @param withdrawn all reservations that the file replaces or deletes
      * @param earlier the user's earlier rows in the same file
      */
-    public static Optional<Outcome.Rejected> brokenRule(
-            SeatState state,
+    public static Optional<Outcome.Rejected> checkRules(
+            LibraryState state,
             Instant now,
             Row row,
             Optional<ReservationId> replaced,
             Set<ReservationId> withdrawn,
             List<Row> earlier) {
         RuleContext context =
-                new RuleContext(state, Actor.SYSTEM, now).by(row.user()).about(row.slot());
+                new RuleContext(state, Actor.SYSTEM, now).asUser(row.user()).forSlot(row.slot());
         List<Reservation> made = earlier.stream()
-                .map(each -> each.numbered(0).with(ReservationDetails.USUAL))
+                .map(each -> each.toReservation(0).with(ReservationDetails.DEFAULT))
                 .toList();
         var request = new SeatRequest(
                 BookingPath.RESERVE,
@@ -56,9 +57,9 @@ public final class ImportConflicts {
                 row.slot(),
                 replaced.flatMap(state::reservation),
                 made,
-                new PartyWish(row.extras().people(), List.of()));
-        return Eligibility.refusedByRules(
-                RuledRequest.of(context, state.seat(row.seat()).orElseThrow(), request)
+                new PartyRequest(row.extras().people(), List.of()));
+        return Eligibility.checkRules(
+                BookingAttempt.of(context, state.seat(row.seat()).orElseThrow(), request)
                         .without(withdrawn));
     }
 }

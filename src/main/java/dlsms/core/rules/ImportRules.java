@@ -1,8 +1,8 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,26 +16,26 @@ final class ImportRules {
         this.policy = policy;
     }
 
-    Decision users(RuleContext context, SeatCommand.ImportUsers command) {
-        var list = new UserImport(context, policy, command.codeDays());
-        return each(context, command.users(), list::take)
-                .orElseGet(() -> list.changes().decision(List.of()));
+    Decision importUsers(RuleContext context, LibraryCommand.ImportUsers command) {
+        var importer = new UserImport(context, policy, command.codeDays());
+        return applyRows(context, command.users(), importer::applyRow)
+                .orElseGet(() -> importer.changes().decision(List.of()));
     }
 
-    Decision seats(RuleContext context, SeatCommand.ImportSeats command) {
-        var list = new SeatImport(context, policy);
-        return each(context, command.seats(), list::take).orElseGet(list::decision);
+    Decision importSeats(RuleContext context, LibraryCommand.ImportSeats command) {
+        var importer = new SeatImport(context, policy);
+        return applyRows(context, command.seats(), importer::applyRow).orElseGet(importer::decision);
     }
 
     /** Applies the rows in order. Returns the first refusal, or empty if all rows were accepted. */
-    private static <R> Optional<Decision> each(
-            RuleContext context, List<R> rows, Function<R, Optional<Outcome.Rejected>> take) {
+    private static <R> Optional<Decision> applyRows(
+            RuleContext context, List<R> rows, Function<R, Optional<Outcome.Rejected>> applyRow) {
         int number = 0;
         for (R row : rows) {
             number += 1;
-            Optional<Outcome.Rejected> refused = take.apply(row);
-            if (refused.isPresent()) {
-                return Optional.of(Decision.of(refused.get().ofItem(number)));
+            Optional<Outcome.Rejected> refusal = applyRow.apply(row);
+            if (refusal.isPresent()) {
+                return Optional.of(Decision.of(refusal.get().withItem(number)));
             }
         }
         return Optional.empty();

@@ -1,9 +1,9 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.StateRecord;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,31 +11,31 @@ import java.util.stream.Stream;
 /** Collects the events of an import, row by row. */
 final class ImportedChanges {
 
-    private final List<SeatEvent> events = new ArrayList<>();
-    private int added;
-    private int changed;
+    private final List<LibraryEvent> events = new ArrayList<>();
+    private int addedCount;
+    private int changedCount;
 
     void add(Cause cause, StateRecord record) {
-        events.add(SeatEvent.Changed.added(cause, record));
-        added += 1;
+        events.add(LibraryEvent.Changed.added(cause, record));
+        addedCount += 1;
     }
 
     /** Records an update, unless the row changes nothing. */
     void change(Cause cause, StateRecord before, StateRecord after) {
         if (!after.equals(before)) {
-            events.add(SeatEvent.Changed.updated(cause, before, after));
-            changed += 1;
+            events.add(LibraryEvent.Changed.updated(cause, before, after));
+            changedCount += 1;
         }
     }
 
     /** Adds events that follow from the latest change. */
-    void addEvents(List<SeatEvent> following) {
+    void addEvents(List<LibraryEvent> following) {
         events.addAll(following);
     }
 
     /** Returns the number of records added so far. */
-    int added() {
-        return added;
+    int addedCount() {
+        return addedCount;
     }
 
     /**
@@ -43,9 +43,9 @@ final class ImportedChanges {
      *
      * @param others further events that follow from the import
      */
-    Decision decision(List<SeatEvent> others) {
+    Decision decision(List<LibraryEvent> others) {
         return new Decision(
-                new Outcome.Imported(added, changed),
+                new Outcome.Imported(addedCount, changedCount),
                 Stream.concat(events.stream(), others.stream()).toList());
     }
 }

@@ -1,19 +1,19 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,17 +31,17 @@ import java.util.stream.Stream;
 final class LoanDraft {
 
     /** The maximum number of past loan periods that a seat keeps for reports. */
-    private static final int PAST_TIMES_MAX = 50;
+    private static final int PAST_PERIODS_MAX = 50;
 
     private final RuleContext context;
     private final LoanBook book;
-    private final List<SeatEvent> events = new ArrayList<>();
+    private final List<LibraryEvent> events = new ArrayList<>();
     private final SortedMap<Integer, Loan> loans = new TreeMap<>();
     private final SortedMap<Integer, Allocation> allocations = new TreeMap<>();
     private final SortedMap<Integer, Application> applications = new TreeMap<>();
     private final SortedMap<Integer, LoanPlace> newPlaces = new TreeMap<>();
     private final SortedSet<Integer> withdrawnLoans = new TreeSet<>();
-    private final SortedSet<Integer> touchedPlaces = new TreeSet<>();
+    private final SortedSet<Integer> changedPlaces = new TreeSet<>();
     private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // places that broke or were repaired
 
     LoanDraft(RuleContext context) {
@@ -79,31 +79,31 @@ final class LoanDraft {
     }
 
     <R extends LoanRecord> R add(Cause cause, R record) {
-        events.add(SeatEvent.Changed.added(cause, record));
-        return keep(record);
+        events.add(LibraryEvent.Changed.added(cause, record));
+        return track(record);
     }
 
     <R extends LoanRecord> R change(Cause cause, R before, R after) {
-        events.add(SeatEvent.Changed.updated(cause, before, after));
-        return keep(after);
+        events.add(LibraryEvent.Changed.updated(cause, before, after));
+        return track(after);
     }
 
     void remove(Cause cause, LoanRecord record) {
-        events.add(SeatEvent.Changed.removed(cause, record));
+        events.add(LibraryEvent.Changed.removed(cause, record));
     }
 
     /** Adds a place. Unlike a repair, this doesn't reopen its seat. */
     LoanPlace addPlace(LoanPlace place) {
-        events.add(SeatEvent.Changed.added(Cause.LOAN_PLACE_ADDED, place));
+        events.add(LibraryEvent.Changed.added(Cause.LOAN_PLACE_ADDED, place));
         newPlaces.put(place.number(), place);
-        return place.outOfOrder() ? keep(place) : place;
+        return place.outOfOrder() ? track(place) : place;
     }
 
     /** Deletes a loan that may still hold its place. */
     void withdraw(Loan loan) {
         remove(Cause.LOAN_WITHDRAWN, loan);
         withdrawnLoans.add(loan.number());
-        touch(loan.place());
+        markPlaceChanged(loan.place());
     }
 
     Stream<Loan> loansAt(int place) {
@@ -113,56 +113,56 @@ final class LoanDraft {
                 loans.values().stream().filter(loan -> loan.place() == place));
     }
 
-    private <R extends LoanRecord> R keep(R record) {
+    private <R extends LoanRecord> R track(R record) {
         switch (record) {
             case Loan loan -> {
                 loans.put(loan.number(), loan);
-                touch(loan.place());
+                markPlaceChanged(loan.place());
             }
             case Allocation allocation -> allocations.put(allocation.number(), allocation);
             case Application application -> applications.put(application.number(), application);
             case LoanPlace place -> {
                 outOfOrder.put(place.number(), place.outOfOrder());
-                touch(place.number());
+                markPlaceChanged(place.number());
             }
         }
         return record;
     }
 
     /** Records that an allocation has gained or lost the place. */
-    void touch(int place) {
-        touchedPlaces.add(place);
+    void markPlaceChanged(int place) {
+        changedPlaces.add(place);
     }
 
     /** Returns the periods in which loans and allocations hold the place. */
-    Stream<Slot> promised(int place) {
+    Stream<Slot> committedPeriods(int place) {
         Stream<Allocation> drawn = Stream.concat(
                 book.recentAllocations().filter(each -> !allocations.containsKey(each.number())),
                 allocations.values().stream());
         return Stream.concat(
-                loansAt(place).flatMap(loan -> loan.held().stream()),
-                drawn.filter(each -> each.holds(place, now())).map(Allocation::period));
+                loansAt(place).flatMap(loan -> loan.heldPeriod().stream()),
+                drawn.filter(each -> each.holdsPlace(place, now())).map(Allocation::period));
     }
 
     /** Returns why the place can't be lent for the rest of the slot. Seat reservations are ignored. */
-    Optional<Outcome.Rejected> refuses(LoanPlace place, Slot slot) {
+    Optional<Outcome.Rejected> checkLendable(LoanPlace place, Slot slot) {
         if (place.outOfOrder() || seat(place).filter(Seat::maintenance).isPresent()) {
-            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.shown()));
+            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
         }
-        return promised(place.number()).anyMatch(context.rest(slot)::overlaps)
-                ? Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.shown()))
+        return committedPeriods(place.number()).anyMatch(context.remainder(slot)::overlaps)
+                ? Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.displayName()))
                 : Optional.empty();
     }
 
-    /** Like {@link #refuses}, but also refuses a seat that is reserved. */
-    Optional<Outcome.Rejected> refusesOrReserved(LoanPlace place, Slot slot) {
-        return refuses(place, slot)
+    /** Like {@link #checkLendable}, but also refuses a seat that is reserved. */
+    Optional<Outcome.Rejected> checkLendableAndUnreserved(LoanPlace place, Slot slot) {
+        return checkLendable(place, slot)
                 .or(() -> seat(place)
                         .filter(seat -> new Displacement(context)
-                                        .seatChanges(seat, seat.lent(List.of(slot)))
+                                        .addSeatChange(seat, seat.withLentPeriods(List.of(slot)))
                                         .count()
                                 > 0)
-                        .map(seat -> Refusal.PLACE_PROMISED.rejected("place", place.shown())));
+                        .map(seat -> Refusal.PLACE_PROMISED.rejected("place", place.displayName())));
     }
 
     private Optional<Seat> seat(LoanPlace place) {
@@ -170,20 +170,20 @@ final class LoanDraft {
     }
 
     /** Returns the decision of a command that can't affect reservations. */
-    Decision done(LoanRecord record) {
+    Decision toDecision(LoanRecord record) {
         return new Decision(new Outcome.Changed(record), events());
     }
 
     /** Returns the events of changes that can't affect reservations. */
-    List<SeatEvent> events() {
-        return withSeats(changedSeats());
+    List<LibraryEvent> events() {
+        return withSeatEvents(changedSeats());
     }
 
     /** Returns the decision of a command that may shorten or cancel reservations. */
-    Decision done(LoanRecord record, boolean cancelReservations, Policy policy) {
-        List<SeatEvent.Changed> seats = changedSeats();
+    Decision toDecision(LoanRecord record, boolean cancelReservations, Policy policy) {
+        List<LibraryEvent.Changed> seats = changedSeats();
         var affected = new Displacement(context);
-        seats.forEach(each -> affected.seatChanges((Seat) each.before().orElseThrow(), (Seat) each.record()));
+        seats.forEach(each -> affected.addSeatChange((Seat) each.before().orElseThrow(), (Seat) each.record()));
         if (affected.count() > 0 && !cancelReservations) {
             return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
         }
@@ -191,60 +191,60 @@ final class LoanDraft {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
         events.addAll(affected.events());
-        return new Decision(new Outcome.Changed(record), withSeats(seats));
+        return new Decision(new Outcome.Changed(record), withSeatEvents(seats));
     }
 
-    private List<SeatEvent> withSeats(List<SeatEvent.Changed> seats) {
-        List<SeatEvent> all = new ArrayList<>(events);
-        for (SeatEvent.Changed seat : seats) {
+    private List<LibraryEvent> withSeatEvents(List<LibraryEvent.Changed> seats) {
+        List<LibraryEvent> all = new ArrayList<>(events);
+        for (LibraryEvent.Changed seat : seats) {
             all.add(seat);
-            all.addAll(ClosingRules.waitOn(context, (Seat) seat.record()));
+            all.addAll(SeatChangeRules.withdrawOffers(context, (Seat) seat.record()));
         }
         return List.copyOf(all);
     }
 
-    private List<SeatEvent.Changed> changedSeats() {
-        return touchedPlaces.stream()
+    private List<LibraryEvent.Changed> changedSeats() {
+        return changedPlaces.stream()
                 .flatMap(place -> book
                         .place(place)
                         .or(() -> Optional.ofNullable(newPlaces.get(place)))
                         .flatMap(this::seat)
-                        .map(seat -> changed(seat, place))
+                        .map(seat -> seatChange(seat, place))
                         .stream())
                 .filter(changed -> !changed.before().equals(changed.after()))
                 .toList();
     }
 
     /** A seat is in maintenance while its place is out of order, so that nobody reserves a broken desk. */
-    private SeatEvent.Changed changed(Seat seat, int place) {
-        Seat after = seat.lent(lent(seat, place));
+    private LibraryEvent.Changed seatChange(Seat seat, int place) {
+        Seat after = seat.withLentPeriods(lentPeriods(seat, place));
         return outOfOrder.containsKey(place)
-                ? SeatEvent.Changed.updated(
+                ? LibraryEvent.Changed.updated(
                         Cause.SEAT_CHANGED,
                         seat,
                         SeatChange.builder()
                                 .maintenance(outOfOrder.get(place))
                                 .build()
-                                .of(after))
-                : SeatEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
+                                .applyTo(after))
+                : LibraryEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
     }
 
     /**
      * Returns the seat's lent periods: its stored past ones, and the future ones derived from loans and allocations.
      */
-    private List<Slot> lent(Seat seat, int place) {
+    private List<Slot> lentPeriods(Seat seat, int place) {
         var future = new Slot(now(), Instant.MAX);
         List<Slot> joined = new ArrayList<>();
         Stream.concat(
                         seat.details().lent().stream().flatMap(slot -> slot.without(future)),
-                        promised(place).filter(future::overlaps).map(future::within))
+                        committedPeriods(place).filter(future::overlaps).map(future::intersection))
                 .sorted(Slot.ORDER)
                 .forEach(slot -> {
                     boolean continues = !joined.isEmpty()
                             && !slot.start().isAfter(joined.getLast().end());
-                    joined.add(continues ? joined.removeLast().around(slot) : slot);
+                    joined.add(continues ? joined.removeLast().union(slot) : slot);
                 });
         int past = (int) joined.stream().filter(slot -> !future.overlaps(slot)).count();
-        return joined.subList(Math.max(0, past - PAST_TIMES_MAX), joined.size());
+        return joined.subList(Math.max(0, past - PAST_PERIODS_MAX), joined.size());
     }
 }

@@ -1,17 +1,17 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanKey;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.ImportLoans;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,13 +38,13 @@ final class LoanImport {
     }
 
     Decision decide(ImportLoans command) {
-        List<SeatEvent> events = new ArrayList<>();
+        List<LibraryEvent> events = new ArrayList<>();
         for (int at = 0; at < command.items().size(); at++) {
             ImportLoans.Item item = command.items().get(at);
             var draft = new LoanDraft(context);
             Decision decision = item.place().number() == 0 ? add(draft, item) : change(draft, item);
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
-                return Decision.of(rejected.ofItem(at + 1));
+                return Decision.of(rejected.withItem(at + 1));
             }
             events.addAll(decision.events());
         }
@@ -84,7 +84,7 @@ final class LoanImport {
             return Decision.of(Refusal.LOAN_PLACE_UNKNOWN.rejected());
         }
         if (!before.get().equals(after)) {
-            if (book.recentAllocations().anyMatch(each -> each.terms().has(after.number()))) {
+            if (book.recentAllocations().anyMatch(each -> each.terms().hasPlace(after.number()))) {
                 return Decision.of(Refusal.PLACE_IN_USE.rejected());
             }
             if (after.seat()
@@ -122,7 +122,9 @@ final class LoanImport {
             }
             stored.add(store(draft, place, row, before));
         }
-        return conflict(draft, place, stored).map(Decision::of).orElseGet(() -> draft.done(place, false, policy));
+        return checkConflicts(draft, place, stored)
+                .map(Decision::of)
+                .orElseGet(() -> draft.toDecision(place, false, policy));
     }
 
     private Loan store(LoanDraft draft, LoanPlace place, ImportLoans.Row row, Optional<Loan> before) {
@@ -145,16 +147,18 @@ final class LoanImport {
     }
 
     /** Checks the place after all of its changes, so that their order doesn't matter. */
-    private Optional<Outcome.Rejected> conflict(LoanDraft draft, LoanPlace place, List<Loan> stored) {
+    private Optional<Outcome.Rejected> checkConflicts(LoanDraft draft, LoanPlace place, List<Loan> stored) {
         if (place.outOfOrder() && draft.loansAt(place.number()).anyMatch(loan -> !loan.isOver(draft.now()))) {
-            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.shown()));
+            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
         }
         if (stored.stream()
                 .filter(loan -> !loan.isOver(draft.now()))
-                .map(loan -> context.rest(loan.term().slot()))
-                .anyMatch(rest ->
-                        draft.promised(place.number()).filter(rest::overlaps).count() > 1)) {
-            return Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.shown()));
+                .map(loan -> context.remainder(loan.term().slot()))
+                .anyMatch(rest -> draft.committedPeriods(place.number())
+                                .filter(rest::overlaps)
+                                .count()
+                        > 1)) {
+            return Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.displayName()));
         }
         if (draft.loansAt(place.number()).filter(loan -> loan.key().isOut()).count() > 1) {
             return Optional.of(Refusal.KEY_STILL_OUT.rejected());

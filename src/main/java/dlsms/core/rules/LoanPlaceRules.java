@@ -1,20 +1,20 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Allocation.PlaceChange.Kind;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Allocation.PlaceChange.Kind;
+import dlsms.core.model.Application;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.TypedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class LoanPlaceRules {
     private LoanPlaceRules() {}
 
     static Decision add(RuleContext context, LoanCommand.AddLoanPlaces command) {
-        Optional<String> branch = context.state().places().namedBranch(command.branch());
+        Optional<String> branch = context.state().places().findBranch(command.branch());
         if (branch.isEmpty()) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
@@ -43,17 +43,17 @@ final class LoanPlaceRules {
                 .toList();
         return seats.size() < command.seats().size()
                 ? Decision.of(Refusal.SEAT_UNKNOWN.rejected())
-                : add(context, wanted(context, branch.get(), command, seats));
+                : add(context, requestedPlaces(context, branch.get(), command, seats));
     }
 
     /** Returns the requested places, not yet numbered. An existing area keeps its spelling. */
-    private static List<LoanPlace> wanted(
+    private static List<LoanPlace> requestedPlaces(
             RuleContext context, String branch, LoanCommand.AddLoanPlaces command, List<Seat> seats) {
         String area = context.state().loans().places().stream()
                 .filter(place -> place.branch().equals(branch))
                 .map(LoanPlace::area)
                 .distinct()
-                .filter(known -> TypedText.same(known, command.area()))
+                .filter(known -> TypedText.areEquivalent(known, command.area()))
                 .findFirst()
                 .orElseGet(() -> context.area(command.area()));
         return Stream.concat(
@@ -65,7 +65,7 @@ final class LoanPlaceRules {
                                         0,
                                         branch,
                                         seat.area(),
-                                        seat.shown(),
+                                        seat.displayName(),
                                         LoanPlace.Kind.SEAT,
                                         Optional.of(seat.id()),
                                         false)))
@@ -76,11 +76,11 @@ final class LoanPlaceRules {
         LoanBook book = context.state().loans();
         SortedSet<String> known =
                 book.places().stream().map(LoanPlaceRules::key).collect(Collectors.toCollection(TreeSet::new));
-        List<SeatEvent> events = new ArrayList<>();
+        List<LibraryEvent> events = new ArrayList<>();
         for (LoanPlace place : wanted) {
             if (known.add(key(place))) {
                 int number = LoanBook.nextNumber(book.places()) + events.size();
-                events.add(SeatEvent.Changed.added(
+                events.add(LibraryEvent.Changed.added(
                         Cause.LOAN_PLACE_ADDED,
                         new LoanPlace(
                                 number,
@@ -105,7 +105,7 @@ final class LoanPlaceRules {
 
     static Decision setOutOfOrder(LoanDraft draft, LoanPlace before, boolean outOfOrder, Policy policy) {
         if (before.outOfOrder() == outOfOrder) {
-            return draft.done(before);
+            return draft.toDecision(before);
         }
         if (outOfOrder && draft.context().actor().reason().isBlank()) {
             return Decision.of(Refusal.REASON_NEEDED.rejected());
@@ -118,44 +118,47 @@ final class LoanPlaceRules {
             return Decision.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
         }
         LoanPlace place = draft.change(Cause.LOAN_PLACE_CHANGED, before, before.withOutOfOrder(outOfOrder));
-        List<Allocation> concerned = draft.book()
+        List<Allocation> affected = draft.book()
                 .recentAllocations()
-                .filter(each -> outOfOrder ? each.holds(place.number(), draft.now()) : takesBack(draft, each, place))
+                .filter(each -> outOfOrder
+                        ? each.holdsPlace(place.number(), draft.now())
+                        : rejoinsAllocation(draft, each, place))
                 .toList();
-        if (concerned.stream().anyMatch(each -> each.changes().size() >= LoanLimits.PLACE_CHANGES_MAX)) {
+        if (affected.stream().anyMatch(each -> each.changes().size() >= LoanLimits.PLACE_CHANGES_MAX)) {
             return Decision.of(Refusal.limitReached("placeChangesMax", LoanLimits.PLACE_CHANGES_MAX));
         }
         Kind kind = outOfOrder ? Kind.OUT_OF_ORDER : Kind.PUT_BACK;
-        concerned.forEach(allocation -> new Line(draft, allocation.number()).change(kind, place.number()));
+        affected.forEach(
+                allocation -> new AllocationQueue(draft, allocation.number()).changePlace(kind, place.number()));
         if (outOfOrder) {
             // Running allocations have ended their own loans. This ends direct loans and those of cancelled
             // allocations.
             String reason = draft.context().actor().reason();
             draft.book()
                     .loansAt(place.number())
-                    .forEach(loan ->
-                            LoanRules.giveBack(draft, draft.loan(loan.number()), Application.Why.REMOVED, reason));
+                    .forEach(loan -> LoanRules.endAndReassign(
+                            draft, draft.loan(loan.number()), Application.Why.REMOVED, reason));
         }
-        return draft.done(place, outOfOrder, policy);
+        return draft.toDecision(place, outOfOrder, policy);
     }
 
     /**
      * Returns whether a repaired place rejoins the allocation that lost it. The place can't have been promised to
      * anybody else while it was out of order.
      */
-    private static boolean takesBack(LoanDraft draft, Allocation allocation, LoanPlace place) {
+    private static boolean rejoinsAllocation(LoanDraft draft, Allocation allocation, LoanPlace place) {
         return allocation.isRunning(draft.now())
-                && allocation.whyOut(place.number()).equals(Optional.of(Kind.OUT_OF_ORDER));
+                && allocation.removalReason(place.number()).equals(Optional.of(Kind.OUT_OF_ORDER));
     }
 
     static Decision remove(LoanDraft draft, LoanPlace place) {
         if (draft.book().loansAt(place.number()).findAny().isPresent()
                 || draft.book()
                         .recentAllocations()
-                        .anyMatch(each -> each.terms().has(place.number()))) {
+                        .anyMatch(each -> each.terms().hasPlace(place.number()))) {
             return Decision.of(Refusal.PLACE_IN_USE.rejected());
         }
         draft.remove(Cause.LOAN_PLACE_REMOVED, place);
-        return draft.done(place);
+        return draft.toDecision(place);
     }
 }

@@ -1,25 +1,25 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanKey;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.ImportLoans;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Application;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 /** Rules for loans and their keys. */
 final class LoanRules {
 
-    private static final Duration BETWEEN_REMINDERS = Duration.ofDays(1);
+    private static final Duration REMINDER_INTERVAL_MIN = Duration.ofDays(1);
 
     private final Policy policy;
 
@@ -44,31 +44,33 @@ final class LoanRules {
             case LoanCommand.AddLoanPlaces add -> LoanPlaceRules.add(context, add);
             case ImportLoans list -> new LoanImport(context, policy).decide(list);
             case LoanCommand.SetOutOfOrder set ->
-                at(draft, set, place -> LoanPlaceRules.setOutOfOrder(draft, place, set.outOfOrder(), policy));
-            case LoanCommand.RemoveLoanPlace remove -> at(draft, remove, place -> LoanPlaceRules.remove(draft, place));
-            case LoanCommand.Lend lend -> at(draft, lend, place -> lend(draft, place, lend));
-            case LoanCommand.HandOver key -> of(draft, key, loan -> handOver(draft, loan, key));
+                withPlace(draft, set, place -> LoanPlaceRules.setOutOfOrder(draft, place, set.outOfOrder(), policy));
+            case LoanCommand.RemoveLoanPlace remove ->
+                withPlace(draft, remove, place -> LoanPlaceRules.remove(draft, place));
+            case LoanCommand.Lend lend -> withPlace(draft, lend, place -> lend(draft, place, lend));
+            case LoanCommand.HandOver key -> withLoan(draft, key, loan -> handOver(draft, loan, key));
             case LoanCommand.TakeBack key ->
-                of(
+                withLoan(
                         draft,
                         key,
                         loan -> loan.key().isOut()
-                                ? draft.done(takeBack(draft, loan, key.lost()))
+                                ? draft.toDecision(takeBack(draft, loan, key.lost()))
                                 : Decision.of(Refusal.NO_KEY_OUT.rejected()));
-            case LoanCommand.Remind remind -> of(draft, remind, loan -> remind(draft, loan));
-            case LoanCommand.ExtendLoan extend -> of(draft, extend, loan -> extend(draft, loan, extend.last()));
-            case LoanCommand.EndLoan end -> of(draft, end, loan -> endEarly(draft, loan, end.atDesk()));
+            case LoanCommand.Remind remind -> withLoan(draft, remind, loan -> remind(draft, loan));
+            case LoanCommand.ExtendLoan extend -> withLoan(draft, extend, loan -> extend(draft, loan, extend.last()));
+            case LoanCommand.EndLoan end -> withLoan(draft, end, loan -> endEarly(draft, loan, end.atDesk()));
         };
     }
 
-    private static Decision at(LoanDraft draft, LoanCommand.OfPlace command, Function<LoanPlace, Decision> decide) {
+    private static Decision withPlace(
+            LoanDraft draft, LoanCommand.PlaceScoped command, Function<LoanPlace, Decision> decide) {
         return draft.book()
                 .place(command.place())
                 .map(decide)
                 .orElseGet(() -> Decision.of(Refusal.LOAN_PLACE_UNKNOWN.rejected()));
     }
 
-    private static Decision of(LoanDraft draft, LoanCommand.OfLoan command, Function<Loan, Decision> decide) {
+    private static Decision withLoan(LoanDraft draft, LoanCommand.LoanScoped command, Function<Loan, Decision> decide) {
         return draft.book()
                 .loan(command.loan())
                 .map(loan -> draft.context().actor().mayActFor(loan.user())
@@ -90,31 +92,33 @@ final class LoanRules {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
         var term = new Loan.Term(command.days(), slot, command.extensionDays(), false, Optional.empty());
-        return draft.refuses(place, slot)
-                .or(() -> full(draft))
+        return draft.checkLendable(place, slot)
+                .or(() -> checkCapacity(draft))
                 .map(Decision::of)
-                .orElseGet(() -> draft.done(
-                        make(draft, place.number(), command.user(), 0, term), command.cancelReservations(), policy));
+                .orElseGet(() -> draft.toDecision(
+                        addLoan(draft, place.number(), command.user(), 0, term), command.cancelReservations(), policy));
     }
 
     /** Converts a range of days to a slot in the branch's time zone. */
     static Slot slot(RuleContext context, String branch, RuleTerms.Days days) {
         Calendar calendar = calendar(context, branch);
-        return new Slot(calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
+        return new Slot(
+                calendar.startOfDay(days.first()),
+                calendar.startOfDay(days.last().plusDays(1)));
     }
 
     static Calendar calendar(RuleContext context, String branch) {
         return context.state().calendars().at(new Scope(branch, ""));
     }
 
-    static Optional<Outcome.Rejected> full(LoanDraft draft) {
+    static Optional<Outcome.Rejected> checkCapacity(LoanDraft draft) {
         return draft.book().loans().size() >= LoanLimits.LOANS_MAX
                 ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
                 : Optional.empty();
     }
 
     /** Adds a loan. A log entry may call this only once. */
-    static Loan make(LoanDraft draft, int place, UserId user, int allocation, Loan.Term term) {
+    static Loan addLoan(LoanDraft draft, int place, UserId user, int allocation, Loan.Term term) {
         int number = LoanBook.nextNumber(draft.book().loans());
         return draft.add(
                 Cause.LOAN_MADE,
@@ -123,7 +127,7 @@ final class LoanRules {
 
     /** Returns whether the loan is so short that its holder needs no reminder of the end. */
     static boolean isShort(LoanDraft draft, Slot slot) {
-        return draft.context().rest(slot).length().compareTo(LoanLimits.ENDS_SOON) <= 0;
+        return draft.context().remainder(slot).length().compareTo(LoanLimits.EXPIRY_NOTICE_PERIOD) <= 0;
     }
 
     private static Decision handOver(LoanDraft draft, Loan loan, LoanCommand.HandOver command) {
@@ -134,63 +138,63 @@ final class LoanRules {
                 .loansAt(loan.place())
                 .filter(each -> each.key().isOut())
                 .findFirst();
-        boolean hasItAlready = draft.context().has(Behaviour.HANDOVER_OF_KEPT_KEY)
+        boolean alreadyHasKey = draft.context().has(Behaviour.HANDOVER_OF_KEPT_KEY)
                 && holding.filter(old -> old.user().equals(loan.user()) && old.isOver(draft.now()))
                         .isPresent();
-        if (holding.isPresent() && !hasItAlready) {
+        if (holding.isPresent() && !alreadyHasKey) {
             return Decision.of(Refusal.KEY_STILL_OUT.rejected());
         }
         holding.ifPresent(old -> releaseKey(draft, old));
-        settle(draft, loan);
+        pinPlace(draft, loan);
         var key = new LoanKey(LoanKey.State.OUT, command.key(), command.isCode(), draft.now(), List.of());
-        return draft.done(draft.change(Cause.KEY_GIVEN, loan, loan.with(key)));
+        return draft.toDecision(draft.change(Cause.KEY_GIVEN, loan, loan.with(key)));
     }
 
     /** Moves the key of a loan that has ended to the holder's next loan of the place. */
-    static void passKeyOn(LoanDraft draft, Loan old) {
-        Loan next = draft.loan(draft.book().next(old).orElseThrow().number());
+    static void transferKey(LoanDraft draft, Loan old) {
+        Loan next = draft.loan(draft.book().successor(old).orElseThrow().number());
         releaseKey(draft, old);
-        settle(draft, next);
-        LoanKey key = old.key().withoutReminders().in(LoanKey.State.OUT, draft.now());
+        pinPlace(draft, next);
+        LoanKey key = old.key().withoutReminders().withState(LoanKey.State.OUT, draft.now());
         draft.change(Cause.KEY_PASSED_ON, next, next.with(key));
     }
 
     private static void releaseKey(LoanDraft draft, Loan old) {
-        draft.change(Cause.KEY_PASSED_ON, old, old.with(old.key().in(LoanKey.State.RETURNED, draft.now())));
+        draft.change(Cause.KEY_PASSED_ON, old, old.with(old.key().withState(LoanKey.State.RETURNED, draft.now())));
     }
 
     /**
      * Pins the holder's ticket to its place. After getting a key or an extension, a holder no longer moves to a
      * preferred place.
      */
-    private static void settle(LoanDraft draft, Loan loan) {
-        var line = new Line(draft, loan.allocation());
-        line.of(loan).ifPresent(line::keep);
+    private static void pinPlace(LoanDraft draft, Loan loan) {
+        var queue = new AllocationQueue(draft, loan.allocation());
+        queue.applicationFor(loan).ifPresent(queue::keepPlace);
     }
 
     private static Loan takeBack(LoanDraft draft, Loan loan, boolean lost) {
-        LoanKey key = loan.key().in(lost ? LoanKey.State.LOST : LoanKey.State.RETURNED, draft.now());
+        LoanKey key = loan.key().withState(lost ? LoanKey.State.LOST : LoanKey.State.RETURNED, draft.now());
         return draft.change(lost ? Cause.KEY_LOST : Cause.KEY_RETURNED, loan, loan.with(key));
     }
 
     private static Decision remind(LoanDraft draft, Loan loan) {
-        if (!loan.key().isToBring()) {
+        if (!loan.key().mustBeReturned()) {
             return Decision.of(Refusal.NO_KEY_OUT.rejected());
         }
-        List<Instant> reminded = loan.key().reminded();
-        Instant possible = reminded.isEmpty() ? loan.end() : reminded.getLast().plus(BETWEEN_REMINDERS);
-        return draft.now().isBefore(possible)
-                ? Decision.of(Refusal.NO_REMINDER_DUE.rejected().from(possible))
-                : draft.done(reminded(draft, loan));
+        List<Instant> reminded = loan.key().reminders();
+        Instant earliest = reminded.isEmpty() ? loan.end() : reminded.getLast().plus(REMINDER_INTERVAL_MIN);
+        return draft.now().isBefore(earliest)
+                ? Decision.of(Refusal.NO_REMINDER_DUE.rejected().retryableFrom(earliest))
+                : draft.toDecision(recordReminder(draft, loan));
     }
 
-    static Loan reminded(LoanDraft draft, Loan loan) {
+    static Loan recordReminder(LoanDraft draft, Loan loan) {
         return draft.change(Cause.KEY_REMINDED, loan, loan.with(loan.key().remindedAt(draft.now())));
     }
 
     private static Decision extend(LoanDraft draft, Loan loan, Optional<LocalDate> wanted) {
         Loan.Term term = loan.term();
-        LocalDate latest = term.latestDay();
+        LocalDate latest = term.lastExtensionDay();
         LocalDate last = wanted.orElse(latest);
 
         boolean isLate = draft.context().state().canExtendLate(loan, draft.now());
@@ -200,28 +204,29 @@ final class LoanRules {
         if (!term.canBeExtended()) {
             return Decision.of(Refusal.NO_EXTENSION.rejected());
         }
-        Optional<Outcome.Rejected> notNow = refusesExtension(draft, loan);
-        if (notNow.isPresent()) {
-            return Decision.of(notNow.get());
+        Optional<Outcome.Rejected> refusal = checkExtension(draft, loan);
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
         }
         if (!last.isAfter(term.days().last()) || last.isAfter(latest)) {
             return Decision.of(Refusal.EXTENSION_TOO_LONG.rejected(term.extensionDays()));
         }
         LoanPlace place = draft.book().place(loan.place()).orElseThrow();
-        Instant end = calendar(draft.context(), place.branch()).begin(last.plusDays(1));
+        Instant end = calendar(draft.context(), place.branch()).startOfDay(last.plusDays(1));
         if (isLate && !end.isAfter(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
-        return draft.refusesOrReserved(place, new Slot(loan.end(), end))
+        return draft.checkLendableAndUnreserved(place, new Slot(loan.end(), end))
                 .map(Decision::of)
                 .orElseGet(() -> {
-                    settle(draft, loan);
+                    pinPlace(draft, loan);
                     Loan longer = loan.with(term.extendedTo(last, end))
                             .with(isLate ? loan.key().withoutReminders() : loan.key());
-                    return draft.done(draft.change(
+                    return draft.toDecision(draft.change(
                             Cause.LOAN_EXTENDED,
                             loan,
-                            longer.withToldOfEnd(isShort(draft, longer.term().slot()))));
+                            longer.withExpiryNotified(
+                                    isShort(draft, longer.term().slot()))));
                 });
     }
 
@@ -229,55 +234,55 @@ final class LoanRules {
      * Returns why the loan can't be extended. Staff can't extend it before its start, because that would keep the
      * holder from moving to a preferred place.
      */
-    private static Optional<Outcome.Rejected> refusesExtension(LoanDraft draft, Loan loan) {
-        boolean isStaff = draft.context().actor().staff();
+    private static Optional<Outcome.Rejected> checkExtension(LoanDraft draft, Loan loan) {
+        boolean isStaff = draft.context().actor().isStaff();
         if (!isStaff
                 && draft.context()
                         .state()
                         .user(loan.user())
-                        .filter(user -> user.standing().blocked())
+                        .filter(user -> user.details().isBlocked())
                         .isPresent()) {
             return Optional.of(Refusal.BLOCKED.rejected());
         }
-        Instant possible = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTEND_WITHIN);
-        return draft.now().isBefore(possible)
+        Instant earliest = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTENSION_WINDOW);
+        return draft.now().isBefore(earliest)
                 ? Optional.of(Refusal.EXTENSION_TOO_EARLY
-                        .rejected(LoanLimits.EXTEND_WITHIN.toDays())
-                        .from(possible))
+                        .rejected(LoanLimits.EXTENSION_WINDOW.toDays())
+                        .retryableFrom(earliest))
                 : Optional.empty();
     }
 
     private static Decision endEarly(LoanDraft draft, Loan loan, boolean atDesk) {
         Actor actor = draft.context().actor();
         boolean isOwn = actor.user().equals(loan.user()) && !atDesk;
-        if (atDesk && !actor.staff()) {
+        if (atDesk && !actor.isStaff()) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         if (loan.isOver(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
-        if (isOwn && loan.key().isToBring()) {
+        if (isOwn && loan.key().mustBeReturned()) {
             return Decision.of(Refusal.KEY_STILL_OUT.rejected());
         }
         if (!isOwn && !atDesk && actor.reason().isBlank()) {
             return Decision.of(Refusal.REASON_NEEDED.rejected());
         }
-        Loan ending = atDesk && loan.key().isToBring() ? takeBack(draft, loan, false) : loan;
-        Application.Why why = isOwn
+        Loan ending = atDesk && loan.key().mustBeReturned() ? takeBack(draft, loan, false) : loan;
+        Application.Why cause = isOwn
                 ? Application.Why.GAVE_BACK
                 : atDesk ? Application.Why.GAVE_BACK_AT_DESK : Application.Why.REMOVED;
-        giveBack(draft, ending, why, isOwn ? "" : actor.reason());
-        return draft.done(draft.loan(loan.number()));
+        endAndReassign(draft, ending, cause, isOwn ? "" : actor.reason());
+        return draft.toDecision(draft.loan(loan.number()));
     }
 
     /** Ends a current loan. If it came from an allocation, the next applicant gets the place. */
-    static void giveBack(LoanDraft draft, Loan loan, Application.Why why, String reason) {
+    static void endAndReassign(LoanDraft draft, Loan loan, Application.Why cause, String reason) {
         if (!loan.isOver(draft.now())) {
             end(draft, loan);
-            var line = new Line(draft, loan.allocation());
-            line.of(loan).ifPresent(application -> {
-                line.leave(application, why, reason);
-                line.round();
+            var queue = new AllocationQueue(draft, loan.allocation());
+            queue.applicationFor(loan).ifPresent(application -> {
+                queue.leave(application, cause, reason);
+                queue.runRound();
             });
         }
     }
@@ -293,7 +298,7 @@ final class LoanRules {
      * Ends the loans and applications of an erased user. The tickets stay in the public lists, so draws remain
      * verifiable.
      */
-    static List<SeatEvent> erased(RuleContext context, UserId user) {
+    static List<LibraryEvent> eraseUser(RuleContext context, UserId user) {
         var draft = new LoanDraft(context);
         draft.book()
                 .applicationsOf(user)
@@ -301,9 +306,9 @@ final class LoanRules {
                         && context.now()
                                 .isBefore(draft.allocation(each.allocation()).end()))
                 .forEach(application -> {
-                    var line = new Line(draft, application.allocation());
-                    line.leave(application, Application.Why.ERASED, "");
-                    line.round();
+                    var queue = new AllocationQueue(draft, application.allocation());
+                    queue.leave(application, Application.Why.ERASED, "");
+                    queue.runRound();
                 });
         draft.book().loansOf(user).forEach(loan -> end(draft, draft.loan(loan.number())));
         return draft.events();

@@ -1,18 +1,18 @@
 package dlsms.core.rules;
 
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Application.Status;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.FrozenList;
-import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.Applications;
-import dlsms.core.seat.state.LoanChore;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Application;
+import dlsms.core.model.Application.Status;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.FrozenTicketList;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Applications;
+import dlsms.core.model.state.LoanTask;
 import dlsms.engine.hash.Sha256;
 import java.util.List;
 import java.util.Map;
@@ -31,52 +31,56 @@ final class LoanTicks {
     }
 
     /** Returns the events of one step of an allocation, or of one step for each of several loans. */
-    static List<SeatEvent> due(RuleContext context, int recordsMax) {
-        List<LoanChore> due = context.state().loanChores().stream()
-                .takeWhile(chore -> !chore.due().isAfter(context.now()))
+    static List<LibraryEvent> runDueTasks(RuleContext context, int recordsMax) {
+        List<LoanTask> due = context.state().loanTasks().stream()
+                .takeWhile(task -> !task.due().isAfter(context.now()))
                 .limit(recordsMax)
                 .toList();
         if (due.isEmpty()) {
             return List.of();
         }
         var ticks = new LoanTicks(context, recordsMax);
-        if (due.getFirst().kind().isOfLoan()) {
-            due.stream().takeWhile(chore -> chore.kind().isOfLoan()).forEach(ticks::take);
+        if (due.getFirst().kind().isForLoan()) {
+            due.stream().takeWhile(task -> task.kind().isForLoan()).forEach(ticks::perform);
         } else {
-            ticks.take(due.getFirst());
+            ticks.perform(due.getFirst());
         }
         return ticks.draft.events();
     }
 
     // Performs one step. Events that delete old records must not name their owners.
-    private void take(LoanChore chore) {
-        int number = chore.number();
+    private void perform(LoanTask task) {
+        int number = task.number();
         Applications all = draft.book().applications(number);
-        switch (chore.kind()) {
+        switch (task.kind()) {
             case TELL_END ->
                 draft.change(
                         Cause.LOAN_ENDS_SOON,
                         draft.loan(number),
-                        draft.loan(number).withToldOfEnd(true));
-            case PASS_KEY_ON -> LoanRules.passKeyOn(draft, draft.loan(number));
-            case REMIND -> LoanRules.reminded(draft, draft.loan(number));
+                        draft.loan(number).withExpiryNotified(true));
+            case PASS_KEY_ON -> LoanRules.transferKey(draft, draft.loan(number));
+            case REMIND -> LoanRules.recordReminder(draft, draft.loan(number));
             case FORGET_HOLDER ->
-                forget(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
+                anonymize(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
             case DELETE_LOAN ->
                 draft.remove(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
             case FREEZE -> freeze(draft.allocation(number), all);
-            case TELL_LIST -> tell(all.in(Status.APPLIED), Cause.APPLICATION_LISTED, Status.LISTED);
-            case TELL_WAITING -> tell(all.in(Status.APPLIED, Status.LISTED), Cause.APPLICATION_WAITS, Status.WAITING);
-            case TELL_CANCELLED -> cancel(new Line(draft, number), all);
-            case END_OFFERS -> endOffers(new Line(draft, number), all);
+            case TELL_LIST -> notifyApplicants(all.withStatus(Status.APPLIED), Cause.APPLICATION_LISTED, Status.LISTED);
+            case TELL_WAITING ->
+                notifyApplicants(
+                        all.withStatus(Status.APPLIED, Status.LISTED), Cause.APPLICATION_WAITS, Status.WAITING);
+            case TELL_CANCELLED -> cancel(new AllocationQueue(draft, number), all);
+            case END_OFFERS -> expireOffers(new AllocationQueue(draft, number), all);
             case FORGET_APPLICANTS ->
-                all.named().limit(recordsMax).forEach(each -> forget(Cause.APPLICATION_FORGOTTEN, each.withoutUser()));
+                all.nonAnonymized()
+                        .limit(recordsMax)
+                        .forEach(each -> anonymize(Cause.APPLICATION_FORGOTTEN, each.withoutUser()));
             case ARCHIVE -> archive(draft.allocation(number), all);
         }
     }
 
-    private void forget(Cause cause, LoanRecord nameless) {
-        draft.change(cause, nameless, nameless);
+    private void anonymize(Cause cause, LoanRecord anonymized) {
+        draft.change(cause, anonymized, anonymized);
     }
 
     /**
@@ -87,17 +91,18 @@ final class LoanTicks {
         // Events ordered by ticket code would reveal the tickets' owners in the audit log.
         if (!allocation.terms().applicants().weights().isEmpty()) {
             var byGroup = new TreeMap<String, Integer>();
-            all.in(Status.APPLIED)
-                    .forEach(each -> weigh(each, byGroup, allocation.terms().applicants()));
+            all.withStatus(Status.APPLIED)
+                    .forEach(each ->
+                            updateWeight(each, byGroup, allocation.terms().applicants()));
         }
         List<Ticket> tickets =
                 all.all().map(each -> draft.current(each).ticket()).toList();
-        String list = FrozenList.text(allocation, draft.book().placesOf(allocation), tickets);
+        String list = FrozenTicketList.text(allocation, draft.book().placesOf(allocation), tickets);
         var freeze = new DrawProgress.Freeze(draft.now(), Sha256.hex(list), tickets.size());
         draft.change(
                 Cause.ALLOCATION_FROZEN,
                 allocation,
-                allocation.with(allocation.draw().frozen(freeze)));
+                allocation.with(allocation.draw().withFreeze(freeze)));
     }
 
     /**
@@ -105,7 +110,8 @@ final class LoanTicks {
      *
      * @param byGroup a cache of the weights, because comparing group names is slow
      */
-    private void weigh(Application application, Map<String, Integer> byGroup, AllocationTerms.Applicants applicants) {
+    private void updateWeight(
+            Application application, Map<String, Integer> byGroup, AllocationTerms.Applicants applicants) {
         String group = User.groupOf(draft.context().state().user(application.user()));
         int weight = byGroup.computeIfAbsent(group, applicants::weightOf);
         if (weight != application.ticket().weight()) {
@@ -116,21 +122,21 @@ final class LoanTicks {
         }
     }
 
-    private void tell(Stream<Application> untold, Cause cause, Status status) {
-        untold.limit(recordsMax).forEach(each -> draft.change(cause, each, each.with(status, each.award())));
+    private void notifyApplicants(Stream<Application> unnotified, Cause cause, Status status) {
+        unnotified.limit(recordsMax).forEach(each -> draft.change(cause, each, each.with(status, each.award())));
     }
 
-    private void cancel(Line line, Applications all) {
-        all.in(Status.OFFERED, Status.APPLIED, Status.LISTED, Status.WAITING)
+    private void cancel(AllocationQueue queue, Applications all) {
+        all.withStatus(Status.OFFERED, Status.APPLIED, Status.LISTED, Status.WAITING)
                 .limit(recordsMax)
-                .forEach(each -> line.leave(each, Application.Why.CANCELLED, ""));
+                .forEach(each -> queue.leave(each, Application.Why.CANCELLED, ""));
     }
 
-    private void endOffers(Line line, Applications all) {
-        all.in(Status.OFFERED)
+    private void expireOffers(AllocationQueue queue, Applications all) {
+        all.withStatus(Status.OFFERED)
                 .filter(each -> !each.award().answerBy().orElseThrow().isAfter(draft.now()))
-                .forEach(each -> line.leave(each, Application.Why.LAPSED, ""));
-        line.round();
+                .forEach(each -> queue.leave(each, Application.Why.LAPSED, ""));
+        queue.runRound();
     }
 
     /** Archives the allocation before removing its applications, so that no reader sees a partial list. */

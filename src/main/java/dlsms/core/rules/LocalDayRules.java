@@ -1,16 +1,16 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Charge;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.LiveReservation;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.QuotaCharge;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,25 +26,25 @@ final class LocalDayRules {
     private LocalDayRules() {}
 
     /** Returns whether the user is checked in under a quota, so that cancelling doesn't refund the elapsed time. */
-    static boolean countsUse(RuleContext context, Reservation reservation) {
-        Reservation rest = reservation.in(context.rest(reservation.slot()));
+    static boolean countsElapsedTime(RuleContext context, Reservation reservation) {
+        Reservation rest = reservation.withSlot(context.remainder(reservation.slot()));
         return reservation.status() == Reservation.Status.CHECKED_IN
-                && (limitsUse(context.rules(reservation))
-                        || context.has(Behaviour.RULES_OF_EACH_DAY) && limitsUse(context.rules(rest)));
+                && (hasUsageLimit(context.rules(reservation))
+                        || context.has(Behaviour.RULES_OF_EACH_DAY) && hasUsageLimit(context.rules(rest)));
     }
 
     /** Returns whether a rule takes past use into account. */
-    static boolean limitsUse(BookingRules rules) {
-        return limitsDays(rules) || PeriodRules.isLimited(rules) || rules.isOn(BookingRule.GAP_MINUTES);
+    static boolean hasUsageLimit(BookingRules rules) {
+        return hasDailyQuota(rules) || PeriodQuotaRules.hasQuota(rules) || rules.isEnabled(BookingRule.GAP_MINUTES);
     }
 
-    static boolean limitsDays(BookingRules rules) {
+    static boolean hasDailyQuota(BookingRules rules) {
         return rules.has(BookingRule.DAY_MINUTES_MAX) || rules.has(BookingRule.DAY_RESERVATIONS_MAX);
     }
 
-    static Optional<Outcome.Rejected> closed(RuledRequest asked) {
-        Calendar calendar = asked.calendar();
-        Slot slot = asked.context().rest(asked.slot());
+    static Optional<Outcome.Rejected> checkOpeningHours(BookingAttempt attempt) {
+        Calendar calendar = attempt.calendar();
+        Slot slot = attempt.context().remainder(attempt.slot());
         Instant closes = calendar.openUntil(slot.start(), slot.end());
         return closes.isBefore(slot.end())
                 ? Optional.of(Refusal.CLOSED.rejected(
@@ -56,11 +56,11 @@ final class LocalDayRules {
      * Checks how many days in advance the request is made. From level 2 on the slot's last day counts, so users can't
      * reserve a day early by starting on the day before.
      */
-    static Optional<Outcome.Rejected> tooEarlyToAsk(RuledRequest asked) {
-        Instant last = asked.context().has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
-                ? asked.slot().end().minusNanos(1_000)
-                : asked.slot().start();
-        return tooEarlyToAsk(asked.context(), asked.rules(), asked.calendar(), last);
+    static Optional<Outcome.Rejected> checkDaysAhead(BookingAttempt attempt) {
+        Instant last = attempt.context().has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
+                ? attempt.slot().end().minusNanos(1_000)
+                : attempt.slot().start();
+        return checkDaysAhead(attempt.context(), attempt.rules(), attempt.calendar(), last);
     }
 
     /**
@@ -68,7 +68,7 @@ final class LocalDayRules {
      *
      * @param moment any time on the requested day
      */
-    static Optional<Outcome.Rejected> tooEarlyToAsk(
+    static Optional<Outcome.Rejected> checkDaysAhead(
             RuleContext context, BookingRules rules, Calendar calendar, Instant moment) {
         if (!rules.has(BookingRule.AHEAD_DAYS_MAX)) {
             return Optional.empty();
@@ -77,33 +77,35 @@ final class LocalDayRules {
         LocalDate day = context.has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
                 ? calendar.openingDay(moment)
                 : calendar.day(moment);
-        Instant opens = rules.release(calendar, day).orElseThrow();
+        Instant opens = rules.releaseTime(calendar, day).orElseThrow();
         return context.now().isBefore(opens)
-                ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).from(opens))
+                ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).retryableFrom(opens))
                 : Optional.empty();
     }
 
-    static Optional<Outcome.Rejected> tooMuchOfADay(RuledRequest asked) {
-        if (!limitsDays(asked.rules()) || asked.isUncounted()) {
+    static Optional<Outcome.Rejected> checkDailyQuota(BookingAttempt attempt) {
+        if (!hasDailyQuota(attempt.rules()) || attempt.isUncounted()) {
             return Optional.empty();
         }
-        LocalDate date = asked.calendar().day(asked.slot().start());
-        Instant begin = asked.calendar().begin(date);
-        while (begin.isBefore(asked.slot().end())) {
+        LocalDate date = attempt.calendar().day(attempt.slot().start());
+        Instant begin = attempt.calendar().startOfDay(date);
+        while (begin.isBefore(attempt.slot().end())) {
             date = date.plusDays(1);
-            var day = new Slot(begin, asked.calendar().begin(date));
+            var day = new Slot(begin, attempt.calendar().startOfDay(date));
             BookingRules rules =
-                    begin.isAfter(asked.slot().start()) && asked.context().has(Behaviour.RULES_OF_EACH_DAY)
-                            ? asked.context().about(day).binding(asked.seat(), asked.user())
-                            : asked.rules();
+                    begin.isAfter(attempt.slot().start()) && attempt.context().has(Behaviour.RULES_OF_EACH_DAY)
+                            ? attempt.context().forSlot(day).bindingRules(attempt.seat(), attempt.user())
+                            : attempt.rules();
             int minutesMax = rules.limit(BookingRule.DAY_MINUTES_MAX);
             int numberMax = rules.limit(BookingRule.DAY_RESERVATIONS_MAX);
-            if (microsWanted(asked, day) > Micros.ofMinutes(minutesMax)) {
-                return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).from(day.end()));
+            if (totalMicros(attempt, day) > Micros.ofMinutes(minutesMax)) {
+                return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).retryableFrom(day.end()));
             }
-            int left = numberMax - chargedStays(asked, day);
-            if (asked.others().size() >= left && !Stays.isInterrupted(asked) && count(asked, day) >= left) {
-                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).from(day.end()));
+            int remaining = numberMax - chargedStays(attempt, day);
+            if (attempt.others().size() >= remaining
+                    && !Stays.isInterrupted(attempt)
+                    && countOtherStays(attempt, day) >= remaining) {
+                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).retryableFrom(day.end()));
             }
             begin = day.end();
         }
@@ -114,46 +116,47 @@ final class LocalDayRules {
      * Counts the user's other stays on the day. Below level 3 the parts of a stay are matched by the times of the
      * moves.
      */
-    private static long count(RuledRequest asked, Slot day) {
-        Stream<LiveReservation> then = asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
+    private static long countOtherStays(BookingAttempt attempt, Slot day) {
+        Stream<LiveReservation> sameDay = attempt.countedTowards(BookingRule.DAY_RESERVATIONS_MAX).stream()
                 .filter(each ->
-                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && counts(each, asked.now()));
-        if (!asked.context().has(Behaviour.LINKED_STAYS)) {
-            return then.filter(
-                            each -> !asked.context().hasMovedOn(each.reservation(), BookingRule.DAY_RESERVATIONS_MAX))
+                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && isCounted(each, attempt.now()));
+        if (!attempt.context().has(Behaviour.LINKED_STAYS)) {
+            return sameDay.filter(each -> !attempt.context()
+                            .hasMovedWithinLimit(each.toReservation(), BookingRule.DAY_RESERVATIONS_MAX))
                     .count();
         }
-        int own = asked.request().instead().map(old -> old.stayId().value()).orElse(0);
-        return then.mapToInt(LiveReservation::stayNumber)
+        int own = attempt.request().replaced().map(old -> old.stayId().value()).orElse(0);
+        return sameDay.mapToInt(LiveReservation::stayNumber)
                 .filter(stay -> stay != own)
                 .distinct()
-                .filter(stay -> !isInterrupted(asked, stay))
+                .filter(stay -> !isInterrupted(attempt, stay))
                 .count();
     }
 
-    private static int chargedStays(RuledRequest asked, Slot day) {
-        List<Charge> charges = ChargeRules.countedWith(asked, BookingRule.DAY_RESERVATIONS_MAX);
+    private static int chargedStays(BookingAttempt attempt, Slot day) {
+        List<QuotaCharge> charges = QuotaChargeRules.countedTowards(attempt, BookingRule.DAY_RESERVATIONS_MAX);
         return charges.isEmpty()
                 ? 0
-                : ChargeRules.stays(
-                        asked, charges.stream().filter(each -> each.slot().overlaps(day)));
+                : QuotaChargeRules.countStays(
+                        attempt, charges.stream().filter(each -> each.slot().overlaps(day)));
     }
 
-    private static boolean isInterrupted(RuledRequest asked, int stay) {
-        return asked.others().stream().anyMatch(each -> each.isInterrupted() && each.stayNumber() == stay);
+    private static boolean isInterrupted(BookingAttempt attempt, int stay) {
+        return attempt.others().stream().anyMatch(each -> each.isInterrupted() && each.stayNumber() == stay);
     }
 
-    private static long microsWanted(RuledRequest asked, Slot day) {
+    private static long totalMicros(BookingAttempt attempt, Slot day) {
         long from = Micros.of(day.start());
         long until = Micros.of(day.end());
-        long wanted = Math.max(0, Exemptions.countedSlot(asked).within(day).micros());
-        for (LiveReservation each : asked.countedWith(BookingRule.DAY_MINUTES_MAX)) {
-            if (each.overlaps(from, until) && counts(each, asked.now())) {
+        long wanted = Math.max(
+                0, QuotaExemptions.countedSlot(attempt).intersection(day).lengthMicros());
+        for (LiveReservation each : attempt.countedTowards(BookingRule.DAY_MINUTES_MAX)) {
+            if (each.overlaps(from, until) && isCounted(each, attempt.now())) {
                 wanted += Math.max(0, Math.min(each.end(), until) - Math.max(each.countedStart(), from));
             }
         }
-        for (Charge each : ChargeRules.countedWith(asked, BookingRule.DAY_MINUTES_MAX)) {
-            wanted += Math.max(0, each.slot().within(day).micros());
+        for (QuotaCharge each : QuotaChargeRules.countedTowards(attempt, BookingRule.DAY_MINUTES_MAX)) {
+            wanted += Math.max(0, each.slot().intersection(day).lengthMicros());
         }
         return wanted;
     }
@@ -162,48 +165,51 @@ final class LocalDayRules {
      * Returns whether daily quotas count the reservation. A reservation that ended over a day ago never counts, because
      * it may have left the state.
      */
-    static boolean counts(LiveReservation other, Instant now) {
+    static boolean isCounted(LiveReservation other, Instant now) {
         return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
 
     /**
      * Returns the maximum length of a break that starts at the given moment, or empty if breaks are not allowed then.
      */
-    static Optional<Duration> awayTime(RuleContext context, Reservation reservation, Instant moment) {
+    static Optional<Duration> breakLength(RuleContext context, Reservation reservation, Instant moment) {
         BookingRules rules = context.rules(reservation);
         boolean isMealtime = rules.value(BookingRule.MEAL_AWAY_MINUTES).isPresent()
-                && meals(context, reservation, moment).anyMatch(meal -> meal.contains(moment));
+                && mealtimes(context, reservation, moment).anyMatch(meal -> meal.contains(moment));
         return rules.value(isMealtime ? BookingRule.MEAL_AWAY_MINUTES : BookingRule.AWAY_MINUTES)
                 .map(Duration::ofMinutes);
     }
 
     /** Returns the start of today's next mealtime break, or empty if there is none. */
-    static Optional<Instant> mealBegins(RuleContext context, Reservation reservation) {
+    static Optional<Instant> nextMealtimeStart(RuleContext context, Reservation reservation) {
         Calendar calendar = context.calendar(context.seatOf(reservation));
         return context.rules(reservation).value(BookingRule.MEAL_AWAY_MINUTES).stream()
-                .flatMap(any -> meals(context, reservation, context.now()))
+                .flatMap(any -> mealtimes(context, reservation, context.now()))
                 .map(Slot::start)
                 .filter(context.now()::isBefore)
                 .findFirst()
                 .filter(start -> !start.isAfter(
-                        calendar.begin(calendar.day(context.now()).plusDays(1))));
+                        calendar.startOfDay(calendar.day(context.now()).plusDays(1))));
     }
 
-    private static Stream<Slot> meals(RuleContext context, Reservation reservation, Instant moment) {
+    private static Stream<Slot> mealtimes(RuleContext context, Reservation reservation, Instant moment) {
         BookingRules rules = context.rules(reservation);
         Calendar calendar = context.calendar(context.seatOf(reservation));
         LocalDate today = calendar.day(moment);
         return rules.text(BookingRule.MEALTIMES)
-                .map(list -> SlotRules.around(list, calendar, moment).stream())
+                .map(list -> SlotRules.periodsAround(list, calendar, moment).stream())
                 .orElseGet(() -> Stream.of(new Slot(
-                        at(calendar, today, rules.value(BookingRule.MEAL_FROM).orElse(0)),
-                        at(
+                        toInstant(
+                                calendar,
+                                today,
+                                rules.value(BookingRule.MEAL_FROM).orElse(0)),
+                        toInstant(
                                 calendar,
                                 today,
                                 rules.value(BookingRule.MEAL_UNTIL).orElse(BookingRule.MEAL_UNTIL.max())))));
     }
 
-    private static Instant at(Calendar calendar, LocalDate day, int minutes) {
-        return calendar.zone().instant(day, minutes);
+    private static Instant toInstant(Calendar calendar, LocalDate day, int minutes) {
+        return calendar.zone().toInstant(day, minutes);
     }
 }

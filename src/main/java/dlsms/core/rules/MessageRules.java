@@ -1,18 +1,18 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.MessageProgress;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.state.MessageQueue;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.state.MessageQueue;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.UserId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,8 @@ final class MessageRules {
         return switch (command) {
             case MessagingCommand.QueueMessages queue -> queue(context, queue);
             case MessagingCommand.SettleMessages settle -> settle(context, settle);
-            case MessagingCommand.SetWebhook set -> set(context, set.webhook());
-            case MessagingCommand.RemoveWebhook remove -> remove(context, remove.name());
+            case MessagingCommand.SetWebhook set -> setWebhook(context, set.webhook());
+            case MessagingCommand.RemoveWebhook remove -> removeWebhook(context, remove.name());
         };
     }
 
@@ -41,17 +41,18 @@ final class MessageRules {
                 .map(moved -> progress.map(known -> moved.plus(known.sent(), known.dropped()))
                         .orElse(moved));
         return command.progress().isEmpty()
-                        || progress.map(MessageProgress::readTo).equals(command.after())
-                ? changed(next, command.messages(), List.of(), announced(context, command.affected()))
+                        || progress.map(MessageProgress::lastProcessed).equals(command.after())
+                ? toDecision(next, command.messages(), List.of(), updateAnnouncements(context, command.affected()))
                 : Decision.of(new Outcome.Done());
     }
 
-    private static List<Announcement> announced(RuleContext context, List<Announcement.Part> parts) {
+    private static List<Announcement> updateAnnouncements(RuleContext context, List<Announcement.Part> parts) {
         SortedMap<Integer, Announcement> changed = new TreeMap<>();
         Optional<Announcement> newest =
                 context.state().messages().announcements().stream().findFirst();
         for (Announcement.Part part : parts) {
-            Announcement next = newest.map(last -> following(last, part)).orElseGet(() -> Announcement.of(0, part));
+            Announcement next =
+                    newest.map(last -> nextAnnouncement(last, part)).orElseGet(() -> Announcement.of(0, part));
             changed.put(next.key(), next);
             newest = Optional.of(next);
         }
@@ -62,10 +63,10 @@ final class MessageRules {
      * Returns the next announcement. If the previous one affected only one person, it is replaced, so that routine desk
      * work doesn't evict other announcements.
      */
-    private static Announcement following(Announcement last, Announcement.Part part) {
+    private static Announcement nextAnnouncement(Announcement last, Announcement.Part part) {
         return last.isContinuedBy(part)
                 ? last.with(part)
-                : Announcement.of(last.number() + (last.isForMany() ? 1 : 0), part);
+                : Announcement.of(last.number() + (last.affectsSeveralUsers() ? 1 : 0), part);
     }
 
     private static Decision settle(RuleContext context, MessagingCommand.SettleMessages command) {
@@ -79,19 +80,19 @@ final class MessageRules {
                 .toList();
         List<QueuedMessage> sent =
                 command.sent().stream().flatMap(id -> queue.get(id).stream()).toList();
-        List<Announcement> told = queue.announcements().stream()
-                .flatMap(each -> each.after(sent).stream())
+        List<Announcement> announcements = queue.announcements().stream()
+                .flatMap(each -> each.afterSending(sent).stream())
                 .toList();
         Optional<MessageProgress> counted = done.isEmpty()
                 ? Optional.empty()
                 : queue.progress().map(known -> known.plus(sent.size(), done.size() - sent.size()));
         return done.isEmpty() && postponed.isEmpty()
                 ? Decision.of(new Outcome.Done())
-                : changed(counted, postponed, done, told);
+                : toDecision(counted, postponed, done, announcements);
     }
 
-    private static Decision set(RuleContext context, Webhook webhook) {
-        List<Webhook> others = others(context, webhook.name());
+    private static Decision setWebhook(RuleContext context, Webhook webhook) {
+        List<Webhook> others = otherWebhooks(context, webhook.name());
         if (others.size() >= Webhook.WEBHOOKS_MAX) {
             return Decision.of(Refusal.limitReached("webhooksMax", Webhook.WEBHOOKS_MAX));
         }
@@ -100,36 +101,36 @@ final class MessageRules {
                 .toList();
         return Decision.of(
                 new Outcome.Done(),
-                new SeatEvent.MessagesChanged(Optional.empty(), List.of(), List.of(), Optional.of(all), List.of()));
+                new LibraryEvent.MessagesChanged(Optional.empty(), List.of(), List.of(), Optional.of(all), List.of()));
     }
 
-    private static List<Webhook> others(RuleContext context, String name) {
+    private static List<Webhook> otherWebhooks(RuleContext context, String name) {
         return context.state().messages().webhooks().stream()
                 .filter(each -> !each.name().equals(name))
                 .toList();
     }
 
-    private static Decision remove(RuleContext context, String name) {
-        List<String> theirs = ids(
+    private static Decision removeWebhook(RuleContext context, String name) {
+        List<String> removedIds = messageIds(
                 context,
                 message -> message.channel() == MessageChannel.WEBHOOK
                         && message.target().equals(name));
         return Decision.of(
                 new Outcome.Done(),
-                new SeatEvent.MessagesChanged(
-                        Optional.empty(), List.of(), theirs, Optional.of(others(context, name)), List.of()));
+                new LibraryEvent.MessagesChanged(
+                        Optional.empty(), List.of(), removedIds, Optional.of(otherWebhooks(context, name)), List.of()));
     }
 
-    private static List<String> ids(RuleContext context, Predicate<QueuedMessage> wanted) {
+    private static List<String> messageIds(RuleContext context, Predicate<QueuedMessage> filter) {
         return context.state().messages().all().stream()
-                .filter(wanted)
+                .filter(filter)
                 .map(QueuedMessage::id)
                 .toList();
     }
 
     /** Removes all messages to these users, and the invitations that contain their names. */
-    static Optional<SeatEvent> withdrawn(RuleContext context, Predicate<UserId> users) {
-        List<String> theirs = ids(
+    static Optional<LibraryEvent> removeMessagesOf(RuleContext context, Predicate<UserId> users) {
+        List<String> removedIds = messageIds(
                 context,
                 message -> users.test(message.notice().user())
                         || message.notice().kind() == PersonalNotice.Kind.INVITED
@@ -138,18 +139,18 @@ final class MessageRules {
                                         .map(Reservation::user)
                                         .filter(users)
                                         .isPresent());
-        return theirs.isEmpty()
+        return removedIds.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SeatEvent.MessagesChanged(Optional.empty(), List.of(), theirs));
+                : Optional.of(new LibraryEvent.MessagesChanged(Optional.empty(), List.of(), removedIds));
     }
 
-    private static Decision changed(
+    private static Decision toDecision(
             Optional<MessageProgress> progress,
             List<QueuedMessage> put,
             List<String> removed,
             List<Announcement> announcements) {
         return Decision.of(
                 new Outcome.Done(),
-                new SeatEvent.MessagesChanged(progress, put, removed, Optional.empty(), announcements));
+                new LibraryEvent.MessagesChanged(progress, put, removed, Optional.empty(), announcements));
     }
 }

@@ -1,16 +1,16 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Party;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.Optional;
 final class OfferChecks {
 
     /** The time that must be reservable if an entry has no end time, unless the rules set a longer minimum length. */
-    private static final int MINUTES_MIN = 5;
+    private static final int USABLE_MINUTES_MIN = 5;
 
     private OfferChecks() {}
 
@@ -34,32 +34,34 @@ final class OfferChecks {
      *
      * @param free the time that would be offered
      */
-    static boolean canTake(RuleContext asked, Seat seat, WaitlistEntry entry, Slot free, DoneSoFar done) {
-        if (!asked.has(Behaviour.OFFERS_RESPECT_LIMITS)) {
+    static boolean canTake(
+            RuleContext baseContext, Seat seat, WaitlistEntry entry, Slot free, PartialDecision partial) {
+        if (!baseContext.has(Behaviour.OFFERS_RESPECT_LIMITS)) {
             return true;
         }
-        RuleContext context = asked.by(entry.user());
-        Slot wanted = wanted(context, seat, entry, free);
+        RuleContext context = baseContext.asUser(entry.user());
+        Slot wanted = requiredSlot(context, seat, entry, free);
         if (!SeatChooser.mayOffer(context, seat, entry, wanted)
-                || Availability.usedEarly(context.state(), seat, wanted, entry.user())
+                || AvailabilityChecks.earlyOccupancy(context.state(), seat, wanted, entry.user())
                         .isPresent()) {
             return false;
         }
-        List<Reservation> offered = otherOffers(context, entry, done);
-        if (isWithinLimits(context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).after(offered))) {
+        List<Reservation> offered = otherOffers(context, entry, partial);
+        if (isWithinLimits(
+                context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).withUncommitted(offered))) {
             return true;
         }
-        if (context.has(Behaviour.ONE_SEAT_CHOOSER) && !becomesMove(context.about(free), seat, entry)) {
+        if (context.has(Behaviour.ONE_SEAT_CHOOSER) && !canBeTakenByMove(context.forSlot(free), seat, entry)) {
             return false;
         }
         return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
-                && ownDuring(context, entry.user(), wanted)
-                        .filter(own -> isFreeForTheRest(context, seat, own, free))
-                        .map(own -> SeatRequest.insteadOf(
+                && ownReservationDuring(context, entry.user(), wanted)
+                        .filter(own -> isFreeForRemainder(context, seat, own, free))
+                        .map(own -> SeatRequest.replacing(
                                 BookingPath.OFFER,
                                 own,
-                                isUpcoming(context, own) ? wanted.around(own.slot()) : context.rest(own.slot())))
-                        .filter(move -> isWithinLimits(context, seat, move.after(offered)))
+                                isUpcoming(context, own) ? wanted.union(own.slot()) : context.remainder(own.slot())))
+                        .filter(move -> isWithinLimits(context, seat, move.withUncommitted(offered)))
                         .filter(move -> !context.has(Behaviour.ONE_SEAT_CHOOSER) || mayMove(context, seat, move))
                         .isPresent();
     }
@@ -68,7 +70,7 @@ final class OfferChecks {
      * Returns the move by which a user takes an offered seat, if their limits allow no further reservation. The moved
      * reservation keeps all its time, and before its start it also gains the requested time.
      */
-    static Optional<SeatCommand.Move> asMove(RuleContext context, SeatCommand.Reserve command) {
+    static Optional<LibraryCommand.Move> asMove(RuleContext context, LibraryCommand.Reserve command) {
         if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
                 || context.state().offersOf(command.seat()).isEmpty()) {
             return Optional.empty();
@@ -82,73 +84,75 @@ final class OfferChecks {
         if (!isOffered || !command.party().isAlone()) {
             return Optional.empty();
         }
-        Optional<Reservation> held = ownDuring(context, command.user(), slot);
+        Optional<Reservation> held = ownReservationDuring(context, command.user(), slot);
         if (held.isEmpty()
-                || context.refuses(context.state().policy(), seat, slot).isPresent()
+                || context.checkSlot(context.state().policy(), seat, slot).isPresent()
                 || isWithinLimits(context, seat, request)) {
             return Optional.empty();
         }
         Reservation own = held.get();
-        Optional<Slot> widened = isUpcoming(context, own) ? Optional.of(slot.around(own.slot())) : Optional.empty();
-        return Optional.of(new SeatCommand.Move(own.id(), seat.id(), Optional.empty(), widened));
+        Optional<Slot> widened = isUpcoming(context, own) ? Optional.of(slot.union(own.slot())) : Optional.empty();
+        return Optional.of(new LibraryCommand.Move(own.id(), seat.id(), Optional.empty(), widened));
     }
 
     /** Returns whether the rules allow the move itself, whose period may differ from the awaited one. */
     private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
-        Reservation own = offer.instead().orElseThrow();
+        Reservation own = offer.replaced().orElseThrow();
         boolean changesTime = isUpcoming(context, own) && !offer.slot().equals(own.slot());
         return isWithinLimits(
                         context,
                         seat,
-                        SeatRequest.insteadOf(
+                        SeatRequest.replacing(
                                 changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, own, offer.slot()))
-                && PartyRules.refused(context, seat, offer, offer.party()).isEmpty()
-                && (!changesTime || DeadlineRules.tooLateToCancel(context, own).isEmpty())
+                && PartyRules.check(context, seat, offer, offer.party()).isEmpty()
+                && (!changesTime
+                        || DeadlineRules.checkCancelDeadline(context, own).isEmpty())
                 && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, offer));
     }
 
     /** Returns whether the moved reservation would await confirmations or approval, which a stay in use can't. */
     private static boolean wouldBePending(RuleContext context, Seat seat, SeatRequest offer) {
-        Reservation there = ReservationRules.reservation(context, seat.id(), offer);
-        Party party = offer.instead().orElseThrow().party();
-        return PartyRules.moved(context, there.with(there.details().with(party)), false)
+        Reservation target = ReservationRules.newReservation(context, seat.id(), offer);
+        Party party = offer.replaced().orElseThrow().party();
+        return PartyRules.afterMove(context, target.with(target.details().with(party)), false)
                 .party()
                 .deadline()
                 .isPresent();
     }
 
     private static boolean isWithinLimits(RuleContext context, Seat seat, SeatRequest request) {
-        return Eligibility.refusedByRules(context, seat, request).isEmpty();
+        return Eligibility.checkRules(context, seat, request).isEmpty();
     }
 
     /** Returns the part of the free time that the user needs at least. */
-    static Slot wanted(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
+    static Slot requiredSlot(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
         if (entry.span().isPresent()) {
             return free;
         }
         Instant start = entry.desired().filter(free.start()::isBefore).orElse(free.start());
-        int minutes = context.about(new Slot(start, start))
+        int minutes = context.forSlot(new Slot(start, start))
                 .rules(seat, entry.user())
                 .value(BookingRule.MINUTES_MIN)
                 .orElse(0);
-        return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, MINUTES_MIN))));
+        return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, USABLE_MINUTES_MIN))));
     }
 
     /** Returns the reservations that the user would have after taking their other offers. */
-    private static List<Reservation> otherOffers(RuleContext context, WaitlistEntry entry, DoneSoFar done) {
+    private static List<Reservation> otherOffers(RuleContext context, WaitlistEntry entry, PartialDecision partial) {
         List<Reservation> taken = new ArrayList<>();
-        done.offersTo(context.state(), entry.user())
+        partial.offersTo(context.state(), entry.user())
                 .filter(other -> !other.id().equals(entry.id()))
                 .flatMap(other -> other.offer().stream())
                 .filter(offer -> offer.slot().end().isAfter(context.now()))
-                .forEach(offer -> taken.add(ReservationRules.reservation(
+                .forEach(offer -> taken.add(ReservationRules.newReservation(
                         context,
                         offer.seat(),
-                        new SeatRequest(BookingPath.OFFER, entry.user(), context.rest(offer.slot())).after(taken))));
+                        new SeatRequest(BookingPath.OFFER, entry.user(), context.remainder(offer.slot()))
+                                .withUncommitted(taken))));
         return taken;
     }
 
-    private static Optional<Reservation> ownDuring(RuleContext context, UserId user, Slot slot) {
+    private static Optional<Reservation> ownReservationDuring(RuleContext context, UserId user, Slot slot) {
         return context.state().reservationsOf(user).stream()
                 .filter(each -> each.status().isOpen()
                         && each.slot().overlaps(slot)
@@ -162,20 +166,20 @@ final class OfferChecks {
                 && own.slot().start().isAfter(context.now());
     }
 
-    private static boolean isFreeForTheRest(RuleContext context, Seat seat, Reservation own, Slot free) {
-        return context.rest(own.slot())
+    private static boolean isFreeForRemainder(RuleContext context, Seat seat, Reservation own, Slot free) {
+        return context.remainder(own.slot())
                 .without(free)
                 .allMatch(part -> !seat.isClosed(part)
                         && context.state().overlapping(seat.id(), part).isEmpty()
                         && (!context.has(Behaviour.DISPLACED_REQUESTS)
-                                || OfferRules.refused(context, own.user(), seat, part)
+                                || OfferRules.checkNotHeld(context, own.user(), seat, part)
                                         .isEmpty()));
     }
 
     /** Returns whether {@link #asMove} can apply: it needs an offer, and a user who comes alone. */
-    private static boolean becomesMove(RuleContext context, Seat seat, WaitlistEntry entry) {
+    private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
         BookingRules rules = context.rules(seat, entry.user());
-        boolean makesOffers = rules.isOn(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
-        return makesOffers && entry.needs().map(SeatNeeds::people).orElse(1) == 1;
+        boolean makesOffers = rules.isEnabled(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
+        return makesOffers && entry.requirements().map(SeatRequirements::people).orElse(1) == 1;
     }
 }

@@ -1,21 +1,21 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,61 +31,61 @@ import java.util.stream.Stream;
 final class OfferRules {
 
     /** The default message for a waiting user. */
-    static final String SEAT_AVAILABLE = "A seat has become available";
+    static final String DEFAULT_MESSAGE = "A seat has become available";
 
     private OfferRules() {}
 
     /** Offers the remaining time of a released reservation to the oldest matching waitlist entry. */
-    static List<SeatEvent> seatFreed(RuleContext context, Reservation given, DoneSoFar done) {
+    static List<LibraryEvent> offerFreedSeat(RuleContext context, Reservation released, PartialDecision partial) {
         // Skip the user who has just given up the seat, except at level 0.
         Predicate<WaitlistEntry> others = entry ->
-                !context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) || !entry.user().equals(given.user());
-        return tellNext(context, new Free(given.seat(), given.slot()), others, done);
+                !context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) || !entry.user().equals(released.user());
+        return notifyNext(context, new FreePeriod(released.seat(), released.slot()), others, partial);
     }
 
     /** Offers a reopened seat to the oldest matching waitlist entry. The seat must be free during the slot. */
-    static List<SeatEvent> opened(RuleContext context, Seat seat, Slot slot) {
-        return tellNext(context, seat, slot, entry -> true, new DoneSoFar());
+    static List<LibraryEvent> offerReopenedSeat(RuleContext context, Seat seat, Slot slot) {
+        return notifyNext(context, seat, slot, entry -> true, new PartialDecision());
     }
 
     /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
-    static List<SeatEvent> offerOver(RuleContext context, WaitlistEntry told, DoneSoFar done) {
-        done.hadTurn(told);
-        List<SeatEvent> events = new ArrayList<>();
-        events.add(SeatEvent.Changed.updated(Cause.OFFER_OVER, told, told.with(Optional.empty())));
-        events.addAll(declined(context, told, done));
+    static List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
+        partial.markHandled(notified);
+        List<LibraryEvent> events = new ArrayList<>();
+        events.add(LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, notified.with(Optional.empty())));
+        events.addAll(passOnOffer(context, notified, partial));
         return events;
     }
 
     /** Passes on the offer of an entry that has left the waitlist. */
-    static List<SeatEvent> declined(RuleContext context, WaitlistEntry told, DoneSoFar done) {
-        done.hadTurn(told);
-        return told.offer()
-                .map(offer -> tellNextIfFree(
+    static List<LibraryEvent> passOnOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
+        partial.markHandled(notified);
+        return notified.offer()
+                .map(offer -> notifyNextIfFree(
                         context,
-                        new Free(offer.seat(), offer.slot()),
-                        next -> !next.user().equals(told.user()), // the user may have another entry
-                        done))
+                        new FreePeriod(offer.seat(), offer.slot()),
+                        next -> !next.user().equals(notified.user()), // the user may have another entry
+                        partial))
                 .orElse(List.of());
     }
 
     /** Returns the entry without its offer. It keeps its position, unless the user has joined again since. */
-    static WaitlistEntry waitingAgain(SeatState state, WaitlistEntry told) {
-        boolean hasJoinedAgain = state.waitlistOf(told.user()).stream()
-                .anyMatch(other -> other.notified().isEmpty() && other.isLike(told));
-        return hasJoinedAgain ? told.with(Optional.empty()) : told.waiting();
+    static WaitlistEntry requeue(LibraryState state, WaitlistEntry notified) {
+        boolean hasJoinedAgain = state.waitlistOf(notified.user()).stream()
+                .anyMatch(other -> other.notified().isEmpty() && other.isSameRequest(notified));
+        return hasJoinedAgain ? notified.with(Optional.empty()) : notified.asWaiting();
     }
 
     /**
      * Ends the offers that users have accepted by making these reservations, and offers the remaining time to the next
      * waiting user.
      */
-    static List<SeatEvent> taken(RuleContext context, List<Reservation> made, DoneSoFar done) {
-        done.reserved(made);
+    static List<LibraryEvent> endAcceptedOffers(RuleContext context, List<Reservation> made, PartialDecision partial) {
+        partial.addReservations(made);
         if (made.size() == 1 && context.state().offersOf(made.getFirst().seat()).isEmpty()) {
             return List.of();
         }
-        List<SeatEvent> events = new ArrayList<>();
+        List<LibraryEvent> events = new ArrayList<>();
         made.stream().map(Reservation::seat).distinct().forEach(seat -> {
             List<Reservation> here =
                     made.stream().filter(each -> each.seat().equals(seat)).toList();
@@ -94,14 +94,14 @@ final class OfferRules {
                 if (here.stream()
                         .anyMatch(each ->
                                 each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
-                    done.hadTurn(entry);
-                    events.add(SeatEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty())));
+                    partial.markHandled(entry);
+                    events.add(LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty())));
                     without(offered, here)
-                            .forEach(rest -> events.addAll(tellNextIfFree(
+                            .forEach(rest -> events.addAll(notifyNextIfFree(
                                     context,
-                                    new Free(seat, rest),
+                                    new FreePeriod(seat, rest),
                                     next -> !next.user().equals(entry.user()),
-                                    done)));
+                                    partial)));
                 }
             }
         });
@@ -109,16 +109,18 @@ final class OfferRules {
     }
 
     private static List<Slot> without(Slot whole, List<Reservation> taken) {
-        List<Slot> left = List.of(whole);
+        List<Slot> remaining = List.of(whole);
         for (Reservation each : taken) {
-            left = left.stream().flatMap(part -> part.without(each.slot())).toList();
+            remaining = remaining.stream()
+                    .flatMap(part -> part.without(each.slot()))
+                    .toList();
         }
-        return left;
+        return remaining;
     }
 
     /** Refuses a seat that is held for another user. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, UserId user, Seat seat, Slot slot) {
-        return context.actor().staff() || context.state().offersOf(seat.id()).isEmpty()
+    static Optional<Outcome.Rejected> checkNotHeld(RuleContext context, UserId user, Seat seat, Slot slot) {
+        return context.actor().isStaff() || context.state().offersOf(seat.id()).isEmpty()
                 ? Optional.empty()
                 : context.state()
                         .heldOffers(seat.id(), slot)
@@ -126,76 +128,78 @@ final class OfferRules {
                         .flatMap(entry -> entry.offer().stream())
                         .min((one, other) ->
                                 one.slot().start().compareTo(other.slot().start()))
-                        .map(offer -> Refusal.OFFERED.rejected(offer.slot()).from(offer.until()));
+                        .map(offer -> Refusal.OFFERED.rejected(offer.slot()).retryableFrom(offer.until()));
     }
 
     /** A period in which a seat has no reservation. */
-    private record Free(SeatId seat, Slot slot) {
+    private record FreePeriod(SeatId seat, Slot slot) {
 
-        Free fromNow(RuleContext context) {
-            return new Free(seat, context.rest(slot));
+        FreePeriod remainder(RuleContext context) {
+            return new FreePeriod(seat, context.remainder(slot));
         }
     }
 
-    private static List<SeatEvent> tellNextIfFree(
-            RuleContext context, Free offered, Predicate<WaitlistEntry> who, DoneSoFar done) {
-        Free rest = offered.fromNow(context);
+    private static List<LibraryEvent> notifyNextIfFree(
+            RuleContext context, FreePeriod offered, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
+        FreePeriod rest = offered.remainder(context);
         return context.state().overlapping(rest.seat(), rest.slot()).isPresent()
                 ? List.of()
-                : tellNext(context, rest, who, done);
+                : notifyNext(context, rest, isEligible, partial);
     }
 
-    private static List<SeatEvent> tellNext(
-            RuleContext context, Free freed, Predicate<WaitlistEntry> who, DoneSoFar done) {
+    private static List<LibraryEvent> notifyNext(
+            RuleContext context, FreePeriod freed, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
         return context.state()
                 .seat(freed.seat())
-                .map(seat -> tellNext(context, seat, freed.fromNow(context).slot(), who, done))
+                .map(seat -> notifyNext(context, seat, freed.remainder(context).slot(), isEligible, partial))
                 .orElse(List.of());
     }
 
-    private static List<SeatEvent> tellNext(
-            RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> who, DoneSoFar done) {
+    private static List<LibraryEvent> notifyNext(
+            RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
         if (context.state().waitlist().all().isEmpty()
                 || !slot.end().isAfter(slot.start())
                 || seat.isClosed(slot)
-                || done.isReported(seat.id())
-                || done.isHeld(context.state(), seat.id(), slot)) {
+                || partial.isReported(seat.id())
+                || partial.isHeld(context.state(), seat.id(), slot)) {
             return List.of();
         }
-        Predicate<WaitlistEntry> next = who.and(entry -> !done.hasHadTurn(entry))
-                .and(entry -> done.user(context.state(), entry.user())
+        Predicate<WaitlistEntry> next = isEligible
+                .and(entry -> !partial.isHandled(entry))
+                .and(entry -> partial.user(context.state(), entry.user())
                         .filter(user -> UserRules.mayReserve(user, context.now()))
                         .isPresent())
-                .and(entry -> mayAskFor(
-                        context.by(entry.user()), seat, entry.desired().orElse(slot.start())))
-                .and(entry -> OfferChecks.canTake(context, seat, entry, slot, done));
+                .and(entry -> mayRequest(
+                        context.asUser(entry.user()), seat, entry.desired().orElse(slot.start())))
+                .and(entry -> OfferChecks.canTake(context, seat, entry, slot, partial));
         Optional<WaitlistEntry> preferred = preferredSpanEntry(context, seat, slot, next);
         if (preferred.isPresent()) {
-            done.hadTurn(preferred.get());
+            partial.markHandled(preferred.get());
             return List.of(); // SpanOffers makes that offer
         }
-        Optional<SeatEvent.WaiterNotified> told = context.state()
+        Optional<LibraryEvent.WaiterNotified> notified = context.state()
                 .waitlist()
-                .oldestFitting(seat, slot, next)
-                .map(waiter -> tell(context, sparingAccessible(context, seat, slot, waiter, done), slot, waiter));
-        told.ifPresent(event -> done.told(event.entry()));
-        return told.<List<SeatEvent>>map(List::of).orElse(List.of());
+                .oldestMatching(seat, slot, next)
+                .map(waiter ->
+                        notifyWaiter(context, preferNonAccessible(context, seat, slot, waiter, partial), slot, waiter));
+        notified.ifPresent(event -> partial.markNotified(event.entry()));
+        return notified.<List<LibraryEvent>>map(List::of).orElse(List.of());
     }
 
     /** Returns another free desk of the area instead of an accessible one that the user didn't ask for. */
-    private static Seat sparingAccessible(
-            RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, DoneSoFar done) {
+    private static Seat preferNonAccessible(
+            RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, PartialDecision partial) {
         if (!freed.isAccessible() || !context.has(Behaviour.ONE_SEAT_CHOOSER)) {
             return freed;
         }
-        return SeatChooser.forWaiting(
+        return SeatChooser.forWaitlistEntry(
                         context,
                         waiter,
                         slot,
                         seat -> !seat.isAccessible()
                                 && seat.isRoom() == freed.isRoom()
                                 && Scope.of(seat).equals(Scope.of(freed))
-                                && done.isUnclaimed(context.state(), seat.id(), slot))
+                                && partial.isUnclaimed(context.state(), seat.id(), slot))
                 .orElse(freed);
     }
 
@@ -204,8 +208,8 @@ final class OfferRules {
      * others can be made before the release, or one that asks for an accessible desk.
      */
     private static Optional<WaitlistEntry> preferredSpanEntry(
-            RuleContext context, Seat seat, Slot free, Predicate<WaitlistEntry> who) {
-        SeatState state = context.state();
+            RuleContext context, Seat seat, Slot free, Predicate<WaitlistEntry> isEligible) {
+        LibraryState state = context.state();
         boolean isDrawn = state.rules().isSet(BookingRule.DAILY_DRAW)
                 && state.draws()
                         .drawTime(Scope.of(seat), DailyDraw.dayOf(context.calendar(seat), free))
@@ -217,31 +221,32 @@ final class OfferRules {
                 .oldestForSpan(
                         seat,
                         free,
-                        span -> context.rest(span).without(free).findAny().isEmpty(),
-                        List.of(entry -> (isDrawn ? entry.needs().isPresent() : SeatChooser.asksForAccessible(entry))
-                                && who.test(entry)
-                                && SpanOffers.mayHave(context, seat, entry)));
+                        span -> context.remainder(span).without(free).findAny().isEmpty(),
+                        List.of(entry ->
+                                (isDrawn ? entry.requirements().isPresent() : SeatChooser.requestsAccessible(entry))
+                                        && isEligible.test(entry)
+                                        && SpanOffers.isEligible(context, seat, entry)));
     }
 
     /** Returns whether the actor's group may reserve the seat this far ahead. Otherwise an offer would be useless. */
-    static boolean mayAskFor(RuleContext asked, Seat seat, Instant start) {
-        RuleContext own = asked.about(new Slot(start, start));
-        BookingRules rules = own.binding(seat, own.actor().user());
-        return BookingRuleChecks.wrongGroup(rules)
-                .or(() -> DeadlineRules.tooEarlyToAsk(rules, start, own.now()))
-                .or(() -> LocalDayRules.tooEarlyToAsk(own, rules, own.calendar(seat), start))
+    static boolean mayRequest(RuleContext baseContext, Seat seat, Instant start) {
+        RuleContext own = baseContext.forSlot(new Slot(start, start));
+        BookingRules rules = own.bindingRules(seat, own.actor().user());
+        return BookingRuleChecks.checkGroup(rules)
+                .or(() -> DeadlineRules.checkHoursAhead(rules, start, own.now()))
+                .or(() -> LocalDayRules.checkDaysAhead(own, rules, own.calendar(seat), start))
                 .isEmpty();
     }
 
     /** Notifies a waiting user. The notice includes an offer if the rules set a duration for offers. */
-    static SeatEvent.WaiterNotified tell(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
-        BookingRules rules = context.about(slot).rules(seat, waiter.user());
+    static LibraryEvent.WaiterNotified notifyWaiter(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
+        BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
         Optional<Integer> holds = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
         Optional<Offer> offer = Stream.concat(holds.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
                 .findFirst()
                 .map(minutes ->
                         new Offer(seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holds.isPresent()));
-        return SeatEvent.WaiterNotified.of(
-                waiter, waiter.notifiedAt(context.now()).with(offer), seat.id(), SEAT_AVAILABLE);
+        return LibraryEvent.WaiterNotified.of(
+                waiter, waiter.notifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -25,11 +25,11 @@ final class OpenTimes {
     private final RuleContext context;
     private final Calendars calendars;
     private final Map<SeatId, Seat> changedSeats;
-    private final Map<Question, Optional<Slot>> answers = new LinkedHashMap<>();
+    private final Map<Query, Optional<Slot>> cache = new LinkedHashMap<>();
 
     private final Map<BitSet, Collection<List<Seat>>> areas = new LinkedHashMap<>();
 
-    private record Question(BitSet seats, String group, Slot slot) {}
+    private record Query(BitSet seats, String group, Slot slot) {}
 
     OpenTimes(RuleContext context) {
         this(context, context.state().calendars(), Collections.emptyMap());
@@ -47,10 +47,11 @@ final class OpenTimes {
     }
 
     /** Returns the {@linkplain #longestPart longest open part} of a slot among the seats that a wish accepts. */
-    Optional<Slot> longestPart(SeatWish wish, Slot slot) {
+    Optional<Slot> longestPart(SeatCriteria criteria, Slot slot) {
         var seats = new BitSet();
-        wish.preferences().forEach(each -> seats.or(Preferences.seats(context.state(), wish, each)));
-        return longestPart(seats, wish.user(), slot);
+        criteria.preferences()
+                .forEach(each -> seats.or(SeatPreferences.matchingSeats(context.state(), criteria, each)));
+        return longestPart(seats, criteria.user(), slot);
     }
 
     /**
@@ -58,24 +59,24 @@ final class OpenTimes {
      * short to be useful. Maintenance is ignored, because it may end at any time.
      */
     Optional<Slot> longestPart(BitSet seats, UserId user, Slot slot) {
-        var question = new Question(seats, User.groupOf(context.state().user(user)), slot);
+        var query = new Query(seats, User.groupOf(context.state().user(user)), slot);
         return slot.end().isAfter(context.now())
-                ? answers.computeIfAbsent(question, same -> search(seats, user, slot))
+                ? cache.computeIfAbsent(query, same -> search(seats, user, slot))
                 : Optional.empty();
     }
 
     private Optional<Slot> search(BitSet seats, UserId user, Slot slot) {
-        Slot rest = context.rest(slot);
+        Slot remainder = context.remainder(slot);
         Optional<Slot> best = Optional.empty();
         for (List<Seat> area : areas.computeIfAbsent(seats, this::byArea)) {
-            List<Slot> hours = openHours(area.getFirst(), user, rest);
+            List<Slot> hours = openHours(area.getFirst(), user, remainder);
             for (Seat seat : hours.isEmpty() ? List.<Seat>of() : area) {
                 for (Slot part : Displacement.unblockedParts(seat, hours)) {
-                    if (part.equals(rest)) {
-                        return Optional.of(rest);
+                    if (part.equals(remainder)) {
+                        return Optional.of(remainder);
                     }
-                    if (part.length().compareTo(Displacement.USABLE_MIN) >= 0
-                            && best.stream().allMatch(known -> part.micros() > known.micros())) {
+                    if (part.length().compareTo(Displacement.USABLE_DURATION_MIN) >= 0
+                            && best.stream().allMatch(known -> part.lengthMicros() > known.lengthMicros())) {
                         best = Optional.of(part);
                     }
                 }
@@ -104,8 +105,8 @@ final class OpenTimes {
     }
 
     private List<Slot> openHours(Seat seat, UserId user, Slot slot) {
-        boolean isAdmitted = BookingRuleChecks.wrongGroup(context.about(slot).rules(seat, user))
+        boolean isAdmitted = BookingRuleChecks.checkGroup(context.forSlot(slot).rules(seat, user))
                 .isEmpty();
-        return isAdmitted ? OpeningRules.openParts(calendars.at(seat), slot) : List.of();
+        return isAdmitted ? OpeningHoursRules.openParts(calendars.at(seat), slot) : List.of();
     }
 }

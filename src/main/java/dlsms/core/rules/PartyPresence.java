@@ -1,12 +1,12 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -28,34 +28,35 @@ final class PartyPresence {
     }
 
     /** Returns the member whose presence a check-in by the actor shows. */
-    static UserId checkingIn(RuleContext context, Reservation room) {
+    static UserId memberCheckingIn(RuleContext context, Reservation room) {
         return PartyRules.isByGuest(context, room) ? context.actor().user() : room.user();
     }
 
     /** Returns the reservation after a member has checked in or left. */
-    static Reservation with(RuleContext context, Reservation room, UserId member, boolean isThere) {
+    static Reservation withPresence(RuleContext context, Reservation room, UserId member, boolean present) {
         return isTracked(context, room)
-                ? room.with(room.details().with(room.party().withPresence(member, isThere)))
+                ? room.with(room.details().with(room.party().withPresence(member, present)))
                 : room;
     }
 
     /** Returns the event for a member who joins or leaves a room that stays in use, or empty if nothing changes. */
-    static Optional<SeatEvent> change(RuleContext context, Reservation room, UserId member, boolean isThere) {
-        return changed(room, with(context, room, member, isThere));
+    static Optional<LibraryEvent> updatePresence(
+            RuleContext context, Reservation room, UserId member, boolean present) {
+        return eventIfChanged(room, withPresence(context, room, member, present));
     }
 
-    static Optional<SeatEvent> changed(Reservation room, Reservation after) {
+    static Optional<LibraryEvent> eventIfChanged(Reservation room, Reservation after) {
         return after.equals(room)
                 ? Optional.empty()
-                : Optional.of(SeatEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
+                : Optional.of(LibraryEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
     }
 
     /** Returns the event for a check-in at a room that is already in use, or empty if nothing changes. */
-    static Optional<SeatEvent> joined(RuleContext context, Reservation room, UserId member) {
+    static Optional<LibraryEvent> onMemberJoined(RuleContext context, Reservation room, UserId member) {
         Reservation seen = isUnattended(room) && context.seatOf(room).isShared()
-                ? Stays.arrivedAt(context, room, context.now())
+                ? Stays.withArrival(context, room, context.now())
                 : room;
-        return changed(room, with(context, seen, member, true));
+        return eventIfChanged(room, withPresence(context, seen, member, true));
     }
 
     /** Returns whether the room was checked in automatically, and nobody is known to have come. */
@@ -67,32 +68,32 @@ final class PartyPresence {
      * Returns the event that follows when a room in use gains or loses a confirmed guest: its host is listed, a break
      * ends because the guest is there, or one begins because nobody else is.
      */
-    static Optional<SeatEvent> membersChanged(RuleContext context, Reservation before, Reservation room) {
+    static Optional<LibraryEvent> onMembersChanged(RuleContext context, Reservation before, Reservation room) {
         List<UserId> earlier = before.members();
         if (room.isAway()) {
             boolean hasJoined = !room.isReportedEmpty()
                     && room.members().stream()
-                            .anyMatch(member -> !earlier.contains(member) && isThere(context, room, member));
+                            .anyMatch(member -> !earlier.contains(member) && isPresent(context, room, member));
             return hasJoined
-                    ? Optional.of(SeatEvent.Changed.updated(Cause.CAME_BACK, room, room.cameBack()))
+                    ? Optional.of(LibraryEvent.Changed.updated(Cause.CAME_BACK, room, room.afterReturn()))
                     : Optional.empty();
         }
         if (!hasLeft(context, room, room.user())) {
             return isTracked(context, before) || isUnattended(room)
                     ? Optional.empty()
-                    : change(context, room, room.user(), true);
+                    : updatePresence(context, room, room.user(), true);
         }
-        boolean wasThere = earlier.stream()
-                .anyMatch(
-                        member -> !room.members().contains(member) && RemovedGuests.wasThere(context, before, member));
-        return !wasThere || room.members().stream().anyMatch(member -> isThere(context, room, member))
+        boolean wasPresent = earlier.stream()
+                .anyMatch(member ->
+                        !room.members().contains(member) && RemovedGuests.wasPresent(context, before, member));
+        return !wasPresent || room.members().stream().anyMatch(member -> isPresent(context, room, member))
                 ? Optional.empty()
-                : DepartureRules.lastGuestRemoved(context, room);
+                : DepartureRules.onLastGuestRemoved(context, room);
     }
 
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
-    static Optional<SeatEvent> reportedEmpty(RuleContext context, Reservation room) {
-        return isLeftToGuests(context, room) ? changed(room, room.withGuestLeftLast(true)) : Optional.empty();
+    static Optional<LibraryEvent> onReportedEmpty(RuleContext context, Reservation room) {
+        return isLeftToGuests(context, room) ? eventIfChanged(room, room.withGuestLeftLast(true)) : Optional.empty();
     }
 
     /** Returns whether the host has left, and a guest is there or has passed a gate since. */
@@ -100,39 +101,39 @@ final class PartyPresence {
         if (!isTracked(context, room) || !hasLeft(context, room, room.user())) {
             return false;
         }
-        Instant exit = passage(context, room.user()).orElseThrow().time();
+        Instant exit = lastPassage(context, room.user()).orElseThrow().time();
         return room.party().confirmedGuests().stream()
-                .anyMatch(guest -> isSeen(context, room, guest)
-                        || passage(context, guest)
+                .anyMatch(guest -> hasProofOfPresence(context, room, guest)
+                        || lastPassage(context, guest)
                                 .filter(latest -> !latest.time().isBefore(exit))
                                 .isPresent());
     }
 
-    /** Does the same as {@link #reportedEmpty} if a gate reports the host's exit only after the room was reported. */
-    static Optional<SeatEvent> leftBeforeReport(
-            RuleContext context, Reservation room, UserId member, Instant exit, DoneSoFar done) {
+    /** Does the same as {@link #onReportedEmpty} if a gate reports the host's exit only after the room was reported. */
+    static Optional<LibraryEvent> onExitBeforeReport(
+            RuleContext context, Reservation room, UserId member, Instant exit, PartialDecision partial) {
         boolean wasLeftToGuests = member.equals(room.user())
                 && isTracked(context, room)
                 && ArrivalRules.checkInOfStay(context, room)
                         .filter(exit::isAfter)
                         .isPresent()
                 && room.details()
-                        .report()
+                        .emptyReport()
                         .filter(report -> report.isOpen() && report.time().isAfter(exit))
                         .isPresent();
         if (!wasLeftToGuests) {
             return Optional.empty();
         }
         return room.status().isOpen()
-                ? changed(room, room.withGuestLeftLast(true))
-                : NoShowRules.forgiven(context, room, done);
+                ? eventIfChanged(room, room.withGuestLeftLast(true))
+                : NoShowRules.withdrawNoShow(context, room, partial);
     }
 
     /** Returns whether a checked-in room stays in use when one member leaves. */
     static boolean staysInUse(RuleContext context, Reservation room, UserId leaving) {
         return isTracked(context, room)
                 && room.members().stream()
-                        .anyMatch(member -> !member.equals(leaving) && isThere(context, room, member));
+                        .anyMatch(member -> !member.equals(leaving) && isPresent(context, room, member));
     }
 
     /** Returns when the last member left, given one exit. Gates may report the members' exits in any order. */
@@ -151,22 +152,22 @@ final class PartyPresence {
             return RemovedGuests.afterHostLeft(room, exit);
         }
         Instant last = emptySince(context, room, exit);
-        boolean isHosts = member.equals(room.user()) && last.equals(exit)
+        boolean isHostExit = member.equals(room.user()) && last.equals(exit)
                 || lastExit(context, room, List.of(room.user())).equals(Optional.of(last));
-        Reservation empty = with(context, room, member, false).withGuestLeftLast(!isHosts);
-        return isHosts ? RemovedGuests.afterHostLeft(empty, last) : empty;
+        Reservation empty = withPresence(context, room, member, false).withGuestLeftLast(!isHostExit);
+        return isHostExit ? RemovedGuests.afterHostLeft(empty, last) : empty;
     }
 
     private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
         String branch = context.seatOf(room).branch();
         return members.stream()
-                .flatMap(member -> passage(context, member).stream())
+                .flatMap(member -> lastPassage(context, member).stream())
                 .filter(passage -> !passage.entered() && passage.branch().equals(branch))
                 .map(passage -> context.notAfterNow(passage.time()))
                 .max(Comparator.naturalOrder());
     }
 
-    private static boolean isThere(RuleContext context, Reservation room, UserId member) {
+    private static boolean isPresent(RuleContext context, Reservation room, UserId member) {
         if (!member.equals(room.user()) && GuestChecks.isBlocked(context, member)) {
             return false;
         }
@@ -176,20 +177,20 @@ final class PartyPresence {
                 && !room.isCheckedInByGate()
                 && !room.details().noCheckIn()
                 && !hasLeft(context, room, member);
-        return isUnlistedHost || isSeen(context, room, member);
+        return isUnlistedHost || hasProofOfPresence(context, room, member);
     }
 
     /** Returns whether a check-in or a gate shows that the member is there. */
-    static boolean isSeen(RuleContext context, Reservation room, UserId member) {
+    static boolean hasProofOfPresence(RuleContext context, Reservation room, UserId member) {
         return room.party().present().contains(member)
-                || passage(context, member)
+                || lastPassage(context, member)
                         .filter(passage ->
                                 passage.showsPresence(context.seatOf(room).branch(), context.now()))
                         .isPresent();
     }
 
     private static boolean hasLeft(RuleContext context, Reservation room, UserId member) {
-        return passage(context, member)
+        return lastPassage(context, member)
                 .filter(passage -> !passage.entered()
                         && passage.time()
                                 .isAfter(ArrivalRules.checkInOfStay(context, room)
@@ -197,10 +198,10 @@ final class PartyPresence {
                 .isPresent();
     }
 
-    static Optional<Passage> passage(RuleContext context, UserId member) {
+    static Optional<Passage> lastPassage(RuleContext context, UserId member) {
         return context.state()
                 .user(member)
-                .flatMap(user -> user.standing().history().passage());
+                .flatMap(user -> user.details().history().passage());
     }
 
     /**
@@ -209,7 +210,7 @@ final class PartyPresence {
      *
      * @param used the reservation that has just reached its end, as it was until then
      */
-    static Optional<SeatEvent> staysOn(RuleContext context, Reservation used) {
+    static Optional<LibraryEvent> checkInNextReservation(RuleContext context, Reservation used) {
         if (!context.has(Behaviour.PARTY_PRESENCE)
                 || used.isAway()
                 || isUnattended(used)
@@ -222,20 +223,21 @@ final class PartyPresence {
                 .filter(next -> next.status().isOpen() && !next.isPending() && !next.isAway())
                 .filter(next -> next.members().stream()
                         .filter(member -> used.members().contains(member) && !hasLeft(context, used, member))
-                        .anyMatch(member -> member.equals(used.user()) || isThere(context, used, member)))
+                        .anyMatch(member -> member.equals(used.user()) || isPresent(context, used, member)))
                 .flatMap(next -> {
                     boolean isDue = next.status() == Reservation.Status.CONFIRMED;
-                    Reservation there = isDue
+                    Reservation updated = isDue
                             ? next.checkedInAt(
                                     context.notAfterNow(next.usableFrom()),
                                     used.details().proof())
                             : next;
                     for (UserId member : used.party().present()) {
-                        there = with(context, there, member, next.members().contains(member));
+                        updated = withPresence(
+                                context, updated, member, next.members().contains(member));
                     }
                     return isDue
-                            ? Optional.of(SeatEvent.Changed.updated(Cause.CHECKED_IN, next, there))
-                            : changed(next, there);
+                            ? Optional.of(LibraryEvent.Changed.updated(Cause.CHECKED_IN, next, updated))
+                            : eventIfChanged(next, updated);
                 });
     }
 }

@@ -1,15 +1,15 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.PlaceTable;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.PlaceTable;
+import dlsms.core.model.value.Behaviour;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -18,8 +18,8 @@ final class PlaceRules {
 
     private PlaceRules() {}
 
-    static Decision change(RuleContext context, SeatCommand.ChangePlace command) {
-        return context.at(
+    static Decision change(RuleContext context, LibraryCommand.ChangePlace command) {
+        return context.withResolvedScope(
                 command.scope(),
                 // Below level 2 only branches and areas have details.
                 scope -> scope.branch().isEmpty() && !context.has(Behaviour.LIBRARY_DETAILS)
@@ -28,38 +28,39 @@ final class PlaceRules {
     }
 
     static Decision change(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
-        Decision decision = changed(context, cause, change::of, scope);
+        Decision decision = updateDetails(context, cause, change::applyTo, scope);
         return context.has(Behaviour.AUDITED_LIBRARY_DETAILS)
                         && !change.library().isEmpty()
-                ? audited(decision)
+                ? markAudited(decision)
                 : decision;
     }
 
     /** Marks the library's details as audited. Older values get an event of their own, so that the log has them too. */
-    private static Decision audited(Decision decision) {
+    private static Decision markAudited(Decision decision) {
         if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unmarked))
                 || unmarked.isAudited()
                 || decision.events().isEmpty()) {
             return decision;
         }
-        var event = (SeatEvent.Changed) decision.events().getFirst();
+        var event = (LibraryEvent.Changed) decision.events().getFirst();
         Optional<PlaceDetails> before = event.before().map(PlaceDetails.class::cast);
         Optional<PlaceDetails> older =
-                before.filter(old -> !old.library().isEmpty()).map(PlaceDetails::audited);
-        return Decision.set(event.cause(), older.or(() -> before), unmarked.audited(), false)
-                .after(older.stream()
-                        .<SeatEvent>map(marked -> SeatEvent.Changed.updated(Cause.PLACE_CHANGED, before.get(), marked))
+                before.filter(old -> !old.library().isEmpty()).map(PlaceDetails::asAudited);
+        return Decision.ofSettings(event.cause(), older.or(() -> before), unmarked.asAudited(), false)
+                .precededBy(older.stream()
+                        .<LibraryEvent>map(
+                                marked -> LibraryEvent.Changed.updated(Cause.PLACE_CHANGED, before.get(), marked))
                         .toList());
     }
 
-    static Decision changed(RuleContext context, Cause cause, UnaryOperator<PlaceDetails> change, Scope scope) {
+    static Decision updateDetails(RuleContext context, Cause cause, UnaryOperator<PlaceDetails> change, Scope scope) {
         PlaceTable<PlaceDetails> details = context.state().places().details();
         Optional<PlaceDetails> before = details.get(scope);
         return details.numberFor(scope)
-                .map(number -> change.apply(before.orElse(PlaceDetails.none(number, scope))))
-                .map(after -> after.localNames().size() > PlaceDetails.NAMES_MAX
+                .map(number -> change.apply(before.orElse(PlaceDetails.empty(number, scope))))
+                .map(after -> after.translatedNames().size() > PlaceDetails.NAMES_MAX
                         ? Decision.of(Refusal.limitReached("placeNamesMax", PlaceDetails.NAMES_MAX))
-                        : Decision.set(cause, before, after, after.isEmpty()))
+                        : Decision.ofSettings(cause, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
     }
 }

@@ -1,20 +1,20 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.Presence;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.state.PlaceTable;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.PlaceTable;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -24,10 +24,10 @@ import java.util.Optional;
 /** Rules for screens, gates, and reports of empty seats. */
 final class PresenceRules {
 
-    private static final Duration BETWEEN_REPORTS = Duration.ofHours(1);
+    private static final Duration REPORT_INTERVAL_MIN = Duration.ofHours(1);
 
     /** The time for answering a report of an empty seat, if the place allows no breaks. */
-    private static final Duration ANSWER_USUAL = Duration.ofMinutes(15);
+    private static final Duration DEFAULT_RESPONSE_TIME = Duration.ofMinutes(15);
 
     private final ArrivalRules arrivals;
 
@@ -38,85 +38,89 @@ final class PresenceRules {
     Decision decide(RuleContext context, PresenceCommand command) {
         return switch (command) {
             case PresenceCommand.Arrive arrive -> arrivals.arrive(context, arrive);
-            case PresenceCommand.PassGate pass -> arrivals.pass(context, pass);
-            case PresenceCommand.ReportEmpty report -> report(context, report);
+            case PresenceCommand.PassGate pass -> arrivals.passGate(context, pass);
+            case PresenceCommand.ReportEmpty report -> reportEmpty(context, report);
             case PresenceCommand.SeeScreen(Scope place) -> resume(context, place);
             case PresenceCommand.SuspendPresence(Scope area) -> suspend(context, area);
         };
     }
 
-    private static Decision report(RuleContext context, PresenceCommand.ReportEmpty command) {
+    private static Decision reportEmpty(RuleContext context, PresenceCommand.ReportEmpty command) {
         if (context.state().seat(command.seat()).isEmpty()) {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
         var moment = new Slot(context.now(), context.now().plus(1, ChronoUnit.MICROS));
         return context.state()
                 .overlapping(command.seat(), moment)
-                .filter(taken -> isThere(taken)
-                        && !taken.user().equals(context.actor().user())
-                        && ProofRules.needed(context, taken) != Presence.NONE)
-                .map(taken -> tooSoon(context, taken)
-                        .or(() -> unproven(context, taken, command.proof()))
+                .filter(occupied -> isPresent(occupied)
+                        && !occupied.user().equals(context.actor().user())
+                        && ProofRules.requirement(context, occupied) != PresenceRequirement.NONE)
+                .map(occupied -> checkReportInterval(context, occupied)
+                        .or(() -> checkReporterProof(context, occupied, command.proof()))
                         .map(Decision::of)
-                        .orElseGet(() -> reported(context, taken)))
+                        .orElseGet(() -> markReportedEmpty(context, occupied)))
                 .orElseGet(() -> Decision.of(Refusal.CANNOT_REPORT.rejected()));
     }
 
-    private static boolean isThere(Reservation reservation) {
+    private static boolean isPresent(Reservation reservation) {
         return reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
     }
 
-    private static Optional<Outcome.Rejected> tooSoon(RuleContext context, Reservation taken) {
-        return taken.details()
-                .report()
-                .map(report -> report.time().plus(BETWEEN_REPORTS))
+    private static Optional<Outcome.Rejected> checkReportInterval(RuleContext context, Reservation occupied) {
+        return occupied.details()
+                .emptyReport()
+                .map(report -> report.time().plus(REPORT_INTERVAL_MIN))
                 .filter(context.now()::isBefore)
-                .map(next -> Refusal.REPORTED_RECENTLY.rejected().from(next));
+                .map(next -> Refusal.REPORTED_RECENTLY.rejected().retryableFrom(next));
     }
 
     /**
      * Refuses a reporter who has no proof of presence. The reporter's own proven check-in in the same branch is enough.
      */
-    private static Optional<Outcome.Rejected> unproven(RuleContext context, Reservation taken, Optional<Proof> shown) {
+    private static Optional<Outcome.Rejected> checkReporterProof(
+            RuleContext context, Reservation occupied, Optional<Proof> suppliedProof) {
         UserId reporter = context.actor().user();
-        Optional<Proof> proof = ProofRules.proof(context, reporter, taken, shown)
+        Optional<Proof> proof = ProofRules.strongestProof(context, reporter, occupied, suppliedProof)
                 .or(() -> context.state().reservationsOf(reporter).stream()
-                        .filter(own -> isThere(own)
+                        .filter(own -> isPresent(own)
                                 && own.slot().end().isAfter(context.now())
                                 && context.seatOf(own)
                                         .branch()
-                                        .equals(context.seatOf(taken).branch()))
+                                        .equals(context.seatOf(occupied).branch()))
                         .flatMap(own -> own.details().proof().stream())
                         .max(Comparator.naturalOrder()));
-        return ProofRules.refused(context, taken, proof);
+        return ProofRules.check(context, occupied, proof);
     }
 
-    private static Decision reported(RuleContext context, Reservation taken) {
-        Duration answer = LocalDayRules.awayTime(context, taken, context.now()).orElse(ANSWER_USUAL);
-        Reservation asked = taken.withCheckInDeadline(Optional.of(context.now().plus(answer)))
-                .with(taken.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
-        return Decision.of(new Outcome.Changed(asked), SeatEvent.Changed.updated(Cause.REPORTED_EMPTY, taken, asked));
+    private static Decision markReportedEmpty(RuleContext context, Reservation occupied) {
+        Duration responseTime =
+                LocalDayRules.breakLength(context, occupied, context.now()).orElse(DEFAULT_RESPONSE_TIME);
+        Reservation reported = occupied.withCheckInDeadline(
+                        Optional.of(context.now().plus(responseTime)))
+                .with(occupied.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
+        return Decision.of(
+                new Outcome.Changed(reported), LibraryEvent.Changed.updated(Cause.REPORTED_EMPTY, occupied, reported));
     }
 
     private static Decision suspend(RuleContext context, Scope area) {
         PlaceTable<PlaceDetails> details = context.state().places().details();
         Optional<PlaceDetails> before = details.get(area);
-        if (before.flatMap(PlaceDetails::suspendedSince).isPresent()) {
+        if (before.flatMap(PlaceDetails::screensOfflineSince).isPresent()) {
             return Decision.of(new Outcome.Done());
         }
         return details.numberFor(area)
-                .map(number -> before.orElse(PlaceDetails.none(number, area))
-                        .with(new PlaceDetails.ScreensOff(context.now(), Optional.empty())))
-                .map(after -> Decision.set(Cause.PRESENCE_SUSPENDED, before, after, false))
+                .map(number -> before.orElse(PlaceDetails.empty(number, area))
+                        .with(new PlaceDetails.ScreenOutage(context.now(), Optional.empty())))
+                .map(after -> Decision.ofSettings(Cause.PRESENCE_SUSPENDED, before, after, false))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
     }
 
     private static Decision resume(RuleContext context, Scope place) {
-        List<SeatEvent> events = context.state().places().details().all().stream()
-                .filter(before -> place.holds(before.scope()))
-                .<SeatEvent>flatMap(before -> before.suspendedSince().stream()
-                        .map(since -> before.with(new PlaceDetails.ScreensOff(since, Optional.of(context.now()))))
-                        .map(after -> SeatEvent.Changed.updated(Cause.PRESENCE_RESUMED, before, after)))
+        List<LibraryEvent> events = context.state().places().details().all().stream()
+                .filter(before -> place.encloses(before.scope()))
+                .<LibraryEvent>flatMap(before -> before.screensOfflineSince().stream()
+                        .map(since -> before.with(new PlaceDetails.ScreenOutage(since, Optional.of(context.now()))))
+                        .map(after -> LibraryEvent.Changed.updated(Cause.PRESENCE_RESUMED, before, after)))
                 .toList();
         return new Decision(new Outcome.Done(), events);
     }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountAccess;
-import dlsms.core.seat.AccountSecurity;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.RevokedSessions;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.RevokedSessions;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
@@ -32,21 +32,21 @@ final class PrivacyRules {
                         end.until().isPresent() && context.actor().user().equals(end.user())
                                 ? Cause.OWN_SESSION_ENDED
                                 : Cause.SESSION_ENDED,
-                        access -> ended(access, end, context.now()));
+                        access -> withSessionEnded(access, end, context.now()));
             case PrivacyCommand.NoteExport export ->
                 export.user()
-                        .map(id -> UserRules.changed(context, id, Cause.DATA_EXPORTED, same -> same))
+                        .map(id -> UserRules.updateUser(context, id, Cause.DATA_EXPORTED, same -> same))
                         .orElseGet(() -> Decision.of(
                                 new Outcome.Done(),
-                                new SeatEvent.OperationExecuted("export of " + export.subject(), "")));
+                                new LibraryEvent.OperationExecuted("export of " + export.subject(), "")));
         };
     }
 
-    private static AccountAccess ended(AccountAccess access, PrivacyCommand.EndSession end, Instant now) {
+    private static AccountAccess withSessionEnded(AccountAccess access, PrivacyCommand.EndSession end, Instant now) {
         AccountSecurity security = access.security();
         return end.until()
-                .map(until -> access.with(
-                        security.with(security.revoked().with(new RevokedSessions.Session(end.signIn(), until), now))))
+                .map(until -> access.with(security.with(
+                        security.revokedSessions().with(new RevokedSessions.Session(end.signIn(), until), now))))
                 .orElseGet(() -> access.withEndedSession(end.signIn(), now));
     }
 
@@ -55,11 +55,11 @@ final class PrivacyRules {
         if (!context.actor().mayActFor(id)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        return UserRules.changed(
+        return UserRules.updateUser(
                 context,
                 id,
                 cause,
                 user -> user.with(
-                        user.standing().with(change.apply(user.standing().access()))));
+                        user.details().with(change.apply(user.details().access()))));
     }
 }

@@ -1,18 +1,18 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Presence;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,48 +22,50 @@ public final class ProofRules {
     private ProofRules() {}
 
     /** Returns the proof that a place currently requires. No code is required while the area's screens are off. */
-    public static Presence needed(SeatState state, Scope area, BookingRules rules) {
-        Presence set = Presence.of(rules);
-        boolean isSuspended = set == Presence.CODE
+    public static PresenceRequirement requirement(LibraryState state, Scope area, BookingRules rules) {
+        PresenceRequirement set = PresenceRequirement.of(rules);
+        boolean isSuspended = set == PresenceRequirement.CODE
                 && state.places()
                         .details()
                         .get(area)
-                        .flatMap(PlaceDetails::suspendedSince)
+                        .flatMap(PlaceDetails::screensOfflineSince)
                         .isPresent();
-        return isSuspended ? Presence.NONE : set;
+        return isSuspended ? PresenceRequirement.NONE : set;
     }
 
-    static Presence needed(RuleContext context, Reservation reservation) {
+    static PresenceRequirement requirement(RuleContext context, Reservation reservation) {
         return context.state().rules().isSet(BookingRule.PRESENCE)
-                ? needed(context.state(), Scope.of(context.seatOf(reservation)), context.rules(reservation))
-                : Presence.NONE;
+                ? requirement(context.state(), Scope.of(context.seatOf(reservation)), context.rules(reservation))
+                : PresenceRequirement.NONE;
     }
 
     /**
      * Returns the strongest proof of presence of the reservation's user, or of the guest who checks in.
      *
-     * @param shown the proof supplied with the command
+     * @param suppliedProof the proof supplied with the command
      */
-    static Optional<Proof> proof(RuleContext context, Reservation reservation, Optional<Proof> shown) {
+    static Optional<Proof> strongestProof(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
         UserId user =
                 PartyRules.isByGuest(context, reservation) ? context.actor().user() : reservation.user();
         return context.state().rules().isSet(BookingRule.PRESENCE)
-                        && Presence.of(context.rules(reservation)) != Presence.NONE
-                ? proof(context, user, reservation, shown)
-                : shown;
+                        && PresenceRequirement.of(context.rules(reservation)) != PresenceRequirement.NONE
+                ? strongestProof(context, user, reservation, suppliedProof)
+                : suppliedProof;
     }
 
     /** Returns the strongest proof that a user is at the reservation's seat. */
-    static Optional<Proof> proof(RuleContext context, UserId user, Reservation at, Optional<Proof> shown) {
-        if (context.actor().staff()) {
+    static Optional<Proof> strongestProof(
+            RuleContext context, UserId user, Reservation atReservation, Optional<Proof> suppliedProof) {
+        if (context.actor().isStaff()) {
             return Optional.of(Proof.DESK);
         }
-        return shown.filter(needed(context, at)::accepts)
+        return suppliedProof
+                .filter(requirement(context, atReservation)::accepts)
                 .or(() -> context.state()
                         .user(user)
-                        .flatMap(each -> each.standing().history().passage())
-                        .filter(passage ->
-                                passage.showsPresence(context.seatOf(at).branch(), context.now()))
+                        .flatMap(each -> each.details().history().passage())
+                        .filter(passage -> passage.showsPresence(
+                                context.seatOf(atReservation).branch(), context.now()))
                         .map(passage -> Proof.GATE));
     }
 
@@ -79,8 +81,8 @@ public final class ProofRules {
     }
 
     /** Refuses a proof that is insufficient at the reservation's seat. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, Reservation reservation, Optional<Proof> proof) {
-        Presence needed = needed(context, reservation);
+    static Optional<Outcome.Rejected> check(RuleContext context, Reservation reservation, Optional<Proof> proof) {
+        PresenceRequirement needed = requirement(context, reservation);
         Optional<Refusal> refusal = switch (needed) {
             case NONE -> Optional.empty();
             case NETWORK -> Optional.of(Refusal.NETWORK_NEEDED);
@@ -94,11 +96,12 @@ public final class ProofRules {
      * Checks the proof of presence for a return from a break. Proof is required after the seat was reported empty, with
      * {@code presence_on_return}, and from a guest.
      */
-    static Optional<Outcome.Rejected> returnRefused(RuleContext context, Reservation away, Optional<Proof> shown) {
+    static Optional<Outcome.Rejected> checkReturn(
+            RuleContext context, Reservation away, Optional<Proof> suppliedProof) {
         return away.isReportedEmpty()
-                        || context.rules(away).isOn(BookingRule.PRESENCE_ON_RETURN)
+                        || context.rules(away).isEnabled(BookingRule.PRESENCE_ON_RETURN)
                         || isByGuest(context, away)
-                ? refused(context, away, proof(context, away, shown))
+                ? check(context, away, strongestProof(context, away, suppliedProof))
                 : Optional.empty();
     }
 
@@ -111,39 +114,42 @@ public final class ProofRules {
      * Checks the proof for moving a checked-in reservation. Without this, users could check in where no proof is needed
      * and move from there, or answer a report of an empty seat by moving.
      */
-    static Optional<Outcome.Rejected> moveRefused(
-            RuleContext context, Reservation from, Reservation there, Optional<Proof> shown) {
-        if (from.isAway() && returnRefused(context, from, shown).isPresent()) {
-            return returnRefused(context, from, shown);
+    static Optional<Outcome.Rejected> checkMove(
+            RuleContext context, Reservation from, Reservation target, Optional<Proof> suppliedProof) {
+        if (from.isAway() && checkReturn(context, from, suppliedProof).isPresent()) {
+            return checkReturn(context, from, suppliedProof);
         }
-        return Scope.of(context.seatOf(from)).equals(Scope.of(context.seatOf(there)))
+        return Scope.of(context.seatOf(from)).equals(Scope.of(context.seatOf(target)))
                 ? Optional.empty()
-                : refused(
+                : check(
                         context,
-                        there,
-                        moved(context, from, there, shown).details().proof());
+                        target,
+                        afterMove(context, from, target, suppliedProof)
+                                .details()
+                                .proof());
     }
 
     /** Returns the reservation at the new seat with its proof. The old proof stays valid within the branch. */
-    static Reservation moved(RuleContext context, Reservation from, Reservation there, Optional<Proof> shown) {
+    static Reservation afterMove(
+            RuleContext context, Reservation from, Reservation target, Optional<Proof> suppliedProof) {
         boolean isSameBranch =
-                context.seatOf(from).branch().equals(context.seatOf(there).branch());
+                context.seatOf(from).branch().equals(context.seatOf(target).branch());
         Optional<Proof> proof = from.details()
                 .proof()
-                .filter(old -> isSameBranch && needed(context, there).accepts(old))
-                .or(() -> proof(context, there, shown));
-        return there.with(there.details().withProof(proof));
+                .filter(old -> isSameBranch && requirement(context, target).accepts(old))
+                .or(() -> strongestProof(context, target, suppliedProof));
+        return target.with(target.details().withProof(proof));
     }
 
     /** Returns whether the area's screens were off while the user needed a code to check in or return. */
-    static boolean wereScreensOff(RuleContext context, Reservation missed) {
-        return Presence.of(context.rules(missed)) == Presence.CODE
+    static boolean wereScreensOffline(RuleContext context, Reservation missed) {
+        return PresenceRequirement.of(context.rules(missed)) == PresenceRequirement.CODE
                 && context.state()
                         .places()
                         .details()
                         .get(Scope.of(context.seatOf(missed)))
-                        .flatMap(PlaceDetails::screensOff)
-                        .filter(off -> off.overlaps(new Slot(missed.slot().start(), context.now())))
+                        .flatMap(PlaceDetails::screenOutage)
+                        .filter(outage -> outage.overlaps(new Slot(missed.slot().start(), context.now())))
                         .isPresent();
     }
 }

@@ -1,11 +1,11 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.GuestRemoval;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.GuestRemoval;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ final class RemovedGuests {
     private RemovedGuests() {}
 
     /** Returns the event that records the removal of confirmed guests from a room that is in use, or may be. */
-    static Optional<SeatEvent> removed(RuleContext context, Reservation before, Reservation room) {
+    static Optional<LibraryEvent> recordRemoval(RuleContext context, Reservation before, Reservation room) {
         List<UserId> removed = before.party().confirmedGuests().stream()
                 .filter(guest -> !room.party().isConfirmedBy(guest))
                 .toList();
@@ -38,29 +38,29 @@ final class RemovedGuests {
                                 removed.stream().flatMap(guest -> presentUntil(context, before, guest).stream()))
                         .max(Comparator.naturalOrder()),
                 room.party().guestRemoval().flatMap(GuestRemoval::hostLeft));
-        Reservation after = with(room, room.isAway() ? withCurrentBreak(context, room, removal) : removal);
+        Reservation after = withRemoval(room, room.isAway() ? withCurrentBreak(context, room, removal) : removal);
         for (UserId guest : removed) {
             after = after.with(after.details().with(after.party().withPresence(guest, false)));
         }
-        return PartyPresence.changed(room, after);
+        return PartyPresence.eventIfChanged(room, after);
     }
 
     /** An erased account has no passages, so the host gets the benefit of the doubt. */
-    static boolean wasThere(RuleContext context, Reservation before, UserId guest) {
-        return PartyPresence.isSeen(context, before, guest)
-                || context.state().accounts().orErased(guest).isErased();
+    static boolean wasPresent(RuleContext context, Reservation before, UserId guest) {
+        return PartyPresence.hasProofOfPresence(context, before, guest)
+                || context.state().accounts().getOrPlaceholder(guest).isErased();
     }
 
     private static Optional<Instant> presentUntil(RuleContext context, Reservation room, UserId guest) {
-        if (wasThere(context, room, guest)) {
+        if (wasPresent(context, room, guest)) {
             return Optional.of(context.now());
         }
         // A break that began with a guest's exit already excuses the host.
-        return PartyPresence.passage(context, guest)
+        return PartyPresence.lastPassage(context, guest)
                 .filter(passage -> !isOnBreak(room)
                         && !passage.entered()
-                        && isHere(context, room, passage)
-                        && isInStay(context, room, passage))
+                        && isInSameBranch(context, room, passage)
+                        && isDuringStay(context, room, passage))
                 .map(Passage::time);
     }
 
@@ -72,9 +72,9 @@ final class RemovedGuests {
     private static GuestRemoval withCurrentBreak(RuleContext context, Reservation room, GuestRemoval removal) {
         Instant deadline = room.checkInDeadline().orElseThrow();
         Optional<Instant> began = isOnBreak(room)
-                ? LocalDayRules.awayTime(context, room, context.now()).map(deadline::minus)
+                ? LocalDayRules.breakLength(context, room, context.now()).map(deadline::minus)
                 : Optional.empty();
-        return withLatestOfHost(
+        return withLatestHostPassage(
                 context, room, removal.withHostLeft(removal.hostLeft().or(() -> began)));
     }
 
@@ -82,7 +82,7 @@ final class RemovedGuests {
     static Reservation afterHostLeft(Reservation room, Instant exit) {
         return room.party()
                 .guestRemoval()
-                .map(removal -> with(room, removal.withHostLeft(Optional.of(exit))))
+                .map(removal -> withRemoval(room, removal.withHostLeft(Optional.of(exit))))
                 .orElse(room);
     }
 
@@ -90,7 +90,7 @@ final class RemovedGuests {
     static boolean excusesHost(RuleContext context, Reservation room) {
         return room.party()
                 .guestRemoval()
-                .filter(removal -> withLatestOfHost(context, room, removal).excusesHost())
+                .filter(removal -> withLatestHostPassage(context, room, removal).excusesHost())
                 .isPresent();
     }
 
@@ -99,8 +99,8 @@ final class RemovedGuests {
      *
      * @param own the user's reservations that the passage has not changed otherwise
      */
-    static List<SeatEvent> passed(
-            RuleContext context, UserId user, Passage passage, Stream<Reservation> own, DoneSoFar done) {
+    static List<LibraryEvent> applyPassage(
+            RuleContext context, UserId user, Passage passage, Stream<Reservation> own, PartialDecision partial) {
         if (!context.has(Behaviour.PARTY_PRESENCE)) {
             return List.of();
         }
@@ -108,21 +108,21 @@ final class RemovedGuests {
                 ? context.state().parties().declinedBy(user)
                 : own.filter(room -> room.user().equals(user)
                         && (room.isAway() || !room.status().isOpen()));
-        List<SeatEvent> events = new ArrayList<>();
+        List<LibraryEvent> events = new ArrayList<>();
         for (Reservation room : rooms.filter(
-                        each -> each.party().guestRemoval().isPresent() && isHere(context, each, passage))
+                        each -> each.party().guestRemoval().isPresent() && isInSameBranch(context, each, passage))
                 .toList()) {
             GuestRemoval stored = room.party().guestRemoval().orElseThrow();
-            Reservation after = with(
+            Reservation after = withRemoval(
                     room,
                     passage.entered()
                             ? withEntry(context, stored, user, passage)
-                            : withHostGone(context, room, stored, passage));
+                            : withHostExit(context, room, stored, passage));
             if (context.state().reservation(room.id()).isPresent()) {
-                PartyPresence.changed(room, after).ifPresent(events::add);
+                PartyPresence.eventIfChanged(room, after).ifPresent(events::add);
             }
             if (!room.status().isOpen() && !excusesHost(context, room) && excusesHost(context, after)) {
-                NoShowRules.forgiven(context, room, done).ifPresent(events::add);
+                NoShowRules.withdrawNoShow(context, room, partial).ifPresent(events::add);
             }
         }
         return events;
@@ -133,43 +133,43 @@ final class RemovedGuests {
         if (!entry.time().isBefore(removal.time()) || !entry.showsPresence(entry.branch(), removal.time())) {
             return removal;
         }
-        return removal.withGuestPresent(PartyPresence.passage(context, guest)
+        return removal.withGuestPresent(PartyPresence.lastPassage(context, guest)
                 .filter(latest -> !latest.entered() && latest.isNewerThan(entry))
                 .map(Passage::time)
                 .filter(removal.time()::isAfter)
                 .orElse(removal.time()));
     }
 
-    private static GuestRemoval withLatestOfHost(RuleContext context, Reservation room, GuestRemoval removal) {
-        return PartyPresence.passage(context, room.user())
-                .map(latest -> withHostGone(context, room, removal, latest))
+    private static GuestRemoval withLatestHostPassage(RuleContext context, Reservation room, GuestRemoval removal) {
+        return PartyPresence.lastPassage(context, room.user())
+                .map(latest -> withHostExit(context, room, removal, latest))
                 .orElse(removal);
     }
 
     /** Adds a passage of the host, if it shows that they had left before the removal. */
-    private static GuestRemoval withHostGone(
+    private static GuestRemoval withHostExit(
             RuleContext context, Reservation room, GuestRemoval removal, Passage passage) {
-        boolean isGone = isHere(context, room, passage)
+        boolean isGone = isInSameBranch(context, room, passage)
                 ? !passage.entered()
                 : removal.hostLeft().isEmpty();
-        return isGone && isInStay(context, room, passage) && passage.time().isBefore(removal.time())
+        return isGone && isDuringStay(context, room, passage) && passage.time().isBefore(removal.time())
                 ? removal.withHostLeft(Optional.of(passage.time()))
                 : removal;
     }
 
-    private static boolean isHere(RuleContext context, Reservation room, Passage passage) {
+    private static boolean isInSameBranch(RuleContext context, Reservation room, Passage passage) {
         return passage.branch().equals(context.seatOf(room).branch());
     }
 
     /** A gate that was offline can check in a user who has already left, so the start counts too. */
-    private static boolean isInStay(RuleContext context, Reservation room, Passage passage) {
+    private static boolean isDuringStay(RuleContext context, Reservation room, Passage passage) {
         return passage.time().isAfter(room.staySlot().start())
                 || ArrivalRules.checkInOfStay(context, room)
                         .filter(passage.time()::isAfter)
                         .isPresent();
     }
 
-    private static Reservation with(Reservation room, GuestRemoval removal) {
+    private static Reservation withRemoval(Reservation room, GuestRemoval removal) {
         return room.with(room.details().with(room.party().with(removal)));
     }
 }

@@ -6,8 +6,8 @@ import static dlsms.core.rules.Requirement.Cell.L;
 import static dlsms.core.rules.Requirement.Cell.N;
 import static dlsms.core.rules.Requirement.Cell.Y;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.value.Behaviour;
 import java.util.List;
 
 /**
@@ -58,7 +58,7 @@ enum Requirement {
         this.cells = List.of(cells);
     }
 
-    Cell on(BookingPath path) {
+    Cell cellFor(BookingPath path) {
         return cells.get(
                 switch (path) {
                     case RESERVE -> 0;
@@ -78,15 +78,15 @@ enum Requirement {
     }
 
     /** Returns false if the request's path checks this requirement only under a rule that is off, or below level 4. */
-    boolean appliesTo(RuledRequest asked) {
-        if (asked.path() == BookingPath.UNDO && isOnlyForNewTime()) {
-            return !asked.context().has(Behaviour.CONTINUATION_CHECKS);
+    boolean appliesTo(BookingAttempt attempt) {
+        if (attempt.path() == BookingPath.UNDO && isSkippedByUndo()) {
+            return !attempt.context().has(Behaviour.CONTINUATION_CHECKS);
         }
-        return on(asked.path()) != Cell.G || asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS);
+        return cellFor(attempt.path()) != Cell.G || attempt.rules().isEnabled(BookingRule.LIMITS_FOR_GUESTS);
     }
 
     /** Returns whether an undo skips the requirement from level 4 on, because it only gives back what the user had. */
-    boolean isOnlyForNewTime() {
+    boolean isSkippedByUndo() {
         return switch (this) {
             case GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, DAYS_AHEAD, PEOPLE -> true;
             case VALID_TIME, APPROVAL, DRAW_OVER, FREE_SEAT, STANDING, FREE_GUESTS, ONE_ROOM, SEATS_AT_A_TIME -> false;
@@ -95,7 +95,7 @@ enum Requirement {
     }
 
     /** Returns whether the requirement concerns only the user and the library's settings. Staff are exempt from it. */
-    boolean isRuleForUsers() {
+    boolean exemptsStaff() {
         return switch (this) {
             case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, CAPACITY -> false;
             case APPROVAL, STANDING, GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, SEATS_AT_A_TIME -> true;

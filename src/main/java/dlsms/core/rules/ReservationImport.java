@@ -1,18 +1,18 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.ImportSource;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.ImportReservations.Row;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.ImportReservations.Row;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,15 +30,15 @@ import java.util.stream.IntStream;
 final class ReservationImport {
 
     private final Policy policy;
-    private final Function<ReservationId, Optional<Reservation>> past;
+    private final Function<ReservationId, Optional<Reservation>> pastReservations;
 
-    ReservationImport(Policy policy, Function<ReservationId, Optional<Reservation>> past) {
+    ReservationImport(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
         this.policy = policy;
-        this.past = past;
+        this.pastReservations = pastReservations;
     }
 
     Decision decide(RuleContext context, ImportReservations command) {
-        SeatState state = context.state();
+        LibraryState state = context.state();
         int last = state.lastIds().reservation();
         if (last - command.comparedUpTo() > ImportReservations.UNCOMPARED_MAX) {
             return Decision.of(Refusal.limitReached("uncomparedReservationsMax", ImportReservations.UNCOMPARED_MAX));
@@ -52,49 +52,50 @@ final class ReservationImport {
 
     private Decision replace(
             RuleContext context, ImportReservations command, SortedMap<ReservationId, Reservation> withdrawn) {
-        SeatState state = context.state();
-        SortedMap<SeatId, List<Row>> bySeat = after(state, command.comparedUpTo(), withdrawn.keySet());
+        LibraryState state = context.state();
+        SortedMap<SeatId, List<Row>> bySeat = rowsAfter(state, command.comparedUpTo(), withdrawn.keySet());
         List<Reservation> added = new ArrayList<>();
         for (int at = 0; at < command.rows().size(); at++) {
             Row row = command.rows().get(at);
             List<Row> others = bySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>());
             overlapping(state, row, withdrawn.keySet()).map(Row::of).ifPresent(others::add);
-            boolean isNew = others.stream().noneMatch(row::isSame);
-            Optional<Outcome.Rejected> refused =
-                    impossible(context, row).or(() -> isNew ? taken(row, others) : Optional.empty());
-            if (refused.isPresent()) {
-                return Decision.of(refused.get().ofItem(at + 1));
+            boolean isNew = others.stream().noneMatch(row::isSameReservation);
+            Optional<Outcome.Rejected> refusal =
+                    checkRow(context, row).or(() -> isNew ? checkConflicts(row, others) : Optional.empty());
+            if (refusal.isPresent()) {
+                return Decision.of(refusal.get().withItem(at + 1));
             }
             if (isNew) {
-                added.add(stored(context, row.numbered(state.lastIds().reservation() + added.size() + 1)));
+                added.add(prepareForStorage(
+                        context, row.toReservation(state.lastIds().reservation() + added.size() + 1)));
                 if (!row.isRepeatable()) {
                     others.add(row);
                 }
             }
         }
-        long live = state.liveReservations()
-                + added.stream().filter(each -> each.status().blocks()).count();
+        long live = state.liveReservationCount()
+                + added.stream().filter(each -> each.status().occupiesSeat()).count();
         return live > policy.liveReservationsMax()
                 ? Decision.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()))
                 : decision(context, withdrawn.values(), added);
     }
 
     private static Decision decision(RuleContext context, Collection<Reservation> withdrawn, List<Reservation> added) {
-        List<SeatEvent> events = new ArrayList<>();
-        withdrawn.forEach(each -> events.add(SeatEvent.Changed.removed(Cause.IMPORT_WITHDRAWN, each)));
-        added.forEach(each -> events.add(SeatEvent.Changed.added(
+        List<LibraryEvent> events = new ArrayList<>();
+        withdrawn.forEach(each -> events.add(LibraryEvent.Changed.removed(Cause.IMPORT_WITHDRAWN, each)));
+        added.forEach(each -> events.add(LibraryEvent.Changed.added(
                 each.status().isOpen() ? Cause.UPCOMING_IMPORTED : Cause.RESERVATION_IMPORTED, each)));
-        events.addAll(OfferRules.taken(
-                context, added.stream().filter(each -> each.status().isOpen()).toList(), new DoneSoFar()));
+        events.addAll(OfferRules.endAcceptedOffers(
+                context, added.stream().filter(each -> each.status().isOpen()).toList(), new PartialDecision()));
         return new Decision(new Outcome.Imported(added.size(), 0), List.copyOf(events));
     }
 
     /** Exempts an open reservation from checking in, because its user may not know this system yet. */
-    private static Reservation stored(RuleContext context, Reservation row) {
+    private static Reservation prepareForStorage(RuleContext context, Reservation row) {
         if (!row.status().isOpen()) {
             return row;
         }
-        Reservation open = row.with(row.details().withNoCheckIn(true)).confirmed();
+        Reservation open = row.with(row.details().withNoCheckIn(true)).asConfirmed();
         return open.slot().start().isAfter(context.now())
                 ? open
                 : open.checkedInAt(
@@ -102,12 +103,12 @@ final class ReservationImport {
                         row.details().proof());
     }
 
-    private Optional<Reservation> find(SeatState state, ReservationId id) {
-        return state.reservation(id).or(() -> past.apply(id));
+    private Optional<Reservation> find(LibraryState state, ReservationId id) {
+        return state.reservation(id).or(() -> pastReservations.apply(id));
     }
 
     /** Returns the earliest live reservation that overlaps the row and is not withdrawn. */
-    private static Optional<Reservation> overlapping(SeatState state, Row row, Set<ReservationId> withdrawn) {
+    private static Optional<Reservation> overlapping(LibraryState state, Row row, Set<ReservationId> withdrawn) {
         Optional<Reservation> found = state.overlapping(row.seat(), row.slot());
         while (found.isPresent() && withdrawn.contains(found.get().id())) {
             var rest = new Slot(found.get().slot().end(), row.slot().end());
@@ -117,7 +118,7 @@ final class ReservationImport {
     }
 
     /** Returns the live and past reservations with numbers above the given one, by seat. */
-    private SortedMap<SeatId, List<Row>> after(SeatState state, int number, Set<ReservationId> withdrawn) {
+    private SortedMap<SeatId, List<Row>> rowsAfter(LibraryState state, int number, Set<ReservationId> withdrawn) {
         SortedMap<SeatId, List<Row>> bySeat = new TreeMap<>();
         IntStream.rangeClosed(number + 1, state.lastIds().reservation())
                 .mapToObj(ReservationId::new)
@@ -128,9 +129,9 @@ final class ReservationImport {
         return bySeat;
     }
 
-    private Optional<Outcome.Rejected> impossible(RuleContext context, Row row) {
-        boolean isNameless = row.sourceId().isPresent() && row.user().equals(Reservation.NAMELESS);
-        if (!isNameless && context.state().user(row.user()).isEmpty()) {
+    private Optional<Outcome.Rejected> checkRow(RuleContext context, Row row) {
+        boolean isAnonymous = row.sourceId().isPresent() && row.user().equals(Reservation.ANONYMOUS_USER);
+        if (!isAnonymous && context.state().user(row.user()).isEmpty()) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
         if (context.state().seat(row.seat()).isEmpty()) {
@@ -144,7 +145,7 @@ final class ReservationImport {
         }
         if (row.sourceId().isPresent() && row.status() != Reservation.Status.COMPLETED) {
             return row.status().isOpen()
-                    ? ImportConflicts.obstacle(context.state(), context.now(), row)
+                    ? ImportConflicts.checkImportable(context.state(), context.now(), row)
                     : Optional.empty();
         }
         return row.status().isOpen() || row.slot().end().isAfter(context.now())
@@ -152,9 +153,9 @@ final class ReservationImport {
                 : Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> taken(Row row, List<Row> others) {
+    private static Optional<Outcome.Rejected> checkConflicts(Row row, List<Row> others) {
         return others.stream()
-                .filter(row::collides)
+                .filter(row::conflictsWith)
                 .map(Row::slot)
                 .min(Slot.ORDER)
                 .map(Refusal.SEAT_TAKEN::rejected);

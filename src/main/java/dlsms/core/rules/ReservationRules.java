@@ -1,22 +1,22 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,45 +29,45 @@ import java.util.stream.Stream;
 final class ReservationRules {
 
     private final Policy policy;
-    private final Function<ReservationId, Optional<Reservation>> past;
+    private final Function<ReservationId, Optional<Reservation>> pastReservations;
     private final TickRules ticks;
 
-    ReservationRules(Policy policy, Function<ReservationId, Optional<Reservation>> past, TickRules ticks) {
+    ReservationRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations, TickRules ticks) {
         this.policy = policy;
-        this.past = past;
+        this.pastReservations = pastReservations;
         this.ticks = ticks;
     }
 
-    Decision reserve(RuleContext context, SeatCommand.Reserve command) {
-        Slot slot = command.late() ? command.slot() : context.claimed(command.seat(), command.slot());
+    Decision reserve(RuleContext context, LibraryCommand.Reserve command) {
+        Slot slot = command.late() ? command.slot() : context.effectiveSlot(command.seat(), command.slot());
         return reserve(
                 context, command, new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
     }
 
-    Decision reserve(RuleContext asked, SeatCommand.Reserve command, SeatRequest request) {
-        RuleContext context = asked.about(request.slot());
-        return refused(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
-            Reservation reservation =
-                    PartyRules.with(context, reservation(context, command.seat(), request), command.party());
-            Optional<Outcome.Rejected> lost = command.late() ? Optional.empty() : lost(context, reservation);
+    Decision reserve(RuleContext baseContext, LibraryCommand.Reserve command, SeatRequest request) {
+        RuleContext context = baseContext.forSlot(request.slot());
+        return check(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
+            Reservation reservation = PartyRules.withPartyAndAnswer(
+                    context, newReservation(context, command.seat(), request), command.party());
+            Optional<Outcome.Rejected> lost = command.late() ? Optional.empty() : checkNotOverdue(context, reservation);
             return lost.map(Decision::of)
                     .orElseGet(() -> new Decision(
                             new Outcome.Reserved(reservation),
-                            added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));
+                            creationEvents(context, Cause.RESERVED, List.of(reservation), new PartialDecision())));
         });
     }
 
     /** Refuses a reservation whose check-in deadline has already passed. */
-    Optional<Outcome.Rejected> lost(RuleContext context, Reservation made) {
-        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED) && policy.isLost(made, context.now())
+    Optional<Outcome.Rejected> checkNotOverdue(RuleContext context, Reservation made) {
+        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED) && policy.isCheckInOverdue(made, context.now())
                 ? Optional.of(Refusal.STARTED_TOO_LONG_AGO
                         .rejected(policy.noShowGrace().toMinutes())
-                        .from(context.now()))
+                        .retryableFrom(context.now()))
                 : Optional.empty();
     }
 
     /** Makes several reservations atomically. */
-    Decision reserveSeveral(RuleContext context, SeatCommand.ReserveSeveral command) {
+    Decision reserveSeveral(RuleContext context, LibraryCommand.ReserveSeveral command) {
         return reserveSeveral(
                 context,
                 command,
@@ -76,44 +76,46 @@ final class ReservationRules {
 
     /** @param requestFor returns the request for one of the slots */
     Decision reserveSeveral(
-            RuleContext context, SeatCommand.ReserveSeveral command, Function<Slot, SeatRequest> requestFor) {
-        if (command.wanted().size() > SeatCommand.ReserveSeveral.MAX) {
-            return Decision.of(Refusal.limitReached("reservationsAtOnceMax", SeatCommand.ReserveSeveral.MAX));
+            RuleContext context, LibraryCommand.ReserveSeveral command, Function<Slot, SeatRequest> requestFor) {
+        if (command.items().size() > LibraryCommand.ReserveSeveral.RESERVATIONS_MAX) {
+            return Decision.of(
+                    Refusal.limitReached("reservationsAtOnceMax", LibraryCommand.ReserveSeveral.RESERVATIONS_MAX));
         }
         List<Reservation> made = new ArrayList<>();
-        for (SeatCommand.SeatTime wanted : command.wanted()) {
+        for (LibraryCommand.SeatTime wanted : command.items()) {
             SeatRequest request = requestFor
-                    .apply(context.claimed(wanted.seat(), wanted.slot()))
-                    .after(made);
-            Reservation next = reservation(context, wanted.seat(), request);
+                    .apply(context.effectiveSlot(wanted.seat(), wanted.slot()))
+                    .withUncommitted(made);
+            Reservation next = newReservation(context, wanted.seat(), request);
             Optional<Outcome.Rejected> refused =
-                    refused(context, wanted.seat(), request).or(() -> lost(context, next));
+                    check(context, wanted.seat(), request).or(() -> checkNotOverdue(context, next));
             if (refused.isPresent()) {
-                return Decision.of(refused.get().ofItem(made.size() + 1));
+                return Decision.of(refused.get().withItem(made.size() + 1));
             }
-            made.add(PartyRules.with(context, next, command.party()));
+            made.add(PartyRules.withPartyAndAnswer(context, next, command.party()));
         }
         if (context.has(Behaviour.RESERVATION_SERIES) && made.size() > 1) {
             Optional<ReservationId> series = Optional.of(made.getFirst().id());
             made.replaceAll(each -> each.with(each.details().withSeries(series)));
         }
         return new Decision(
-                new Outcome.ReservedSeveral(List.copyOf(made)), added(context, Cause.RESERVED, made, new DoneSoFar()));
+                new Outcome.ReservedSeveral(List.copyOf(made)),
+                creationEvents(context, Cause.RESERVED, made, new PartialDecision()));
     }
 
     /** Builds the reservation for a request, without checking it. */
-    static Reservation reservation(RuleContext context, SeatId id, SeatRequest request) {
+    static Reservation newReservation(RuleContext context, SeatId id, SeatRequest request) {
         boolean needsNoCheckIn = context.state().rules().isSet(BookingRule.NO_CHECK_IN)
                 && context.state()
                         .seat(id)
-                        .filter(seat -> context.about(request.slot())
+                        .filter(seat -> context.forSlot(request.slot())
                                 .rules(seat, request.user())
-                                .isOn(BookingRule.NO_CHECK_IN))
+                                .isEnabled(BookingRule.NO_CHECK_IN))
                         .isPresent();
         return new Reservation(
                 new ReservationId(context.state().lastIds().reservation()
                         + 1
-                        + request.made().size()),
+                        + request.uncommitted().size()),
                 request.user(),
                 id,
                 request.slot(),
@@ -123,15 +125,16 @@ final class ReservationRules {
                 context.state()
                         .seat(id)
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
-                                context.about(request.slot()), seat, request.user(), request.slot())),
-                needsNoCheckIn ? ReservationDetails.USUAL.withNoCheckIn(true) : ReservationDetails.USUAL);
+                                context.forSlot(request.slot()), seat, request.user(), request.slot())),
+                needsNoCheckIn ? ReservationDetails.DEFAULT.withNoCheckIn(true) : ReservationDetails.DEFAULT);
     }
 
     /** Returns the events that add new reservations and end the offers that they accept. */
-    static List<SeatEvent> added(RuleContext context, Cause cause, List<Reservation> made, DoneSoFar done) {
-        List<SeatEvent> events = new ArrayList<>();
-        made.forEach(reservation -> events.add(SeatEvent.Changed.added(cause, reservation)));
-        events.addAll(OfferRules.taken(context, made, done));
+    static List<LibraryEvent> creationEvents(
+            RuleContext context, Cause cause, List<Reservation> made, PartialDecision partial) {
+        List<LibraryEvent> events = new ArrayList<>();
+        made.forEach(reservation -> events.add(LibraryEvent.Changed.added(cause, reservation)));
+        events.addAll(OfferRules.endAcceptedOffers(context, made, partial));
         return List.copyOf(events);
     }
 
@@ -139,7 +142,7 @@ final class ReservationRules {
      * Checks that the actor may reserve for the user, that the user and the seat exist, and that the request passes
      * {@link Eligibility}.
      */
-    static Optional<Outcome.Rejected> refused(RuleContext context, SeatId id, SeatRequest request) {
+    static Optional<Outcome.Rejected> check(RuleContext context, SeatId id, SeatRequest request) {
         if (!context.actor().mayActFor(request.user())) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
@@ -149,128 +152,137 @@ final class ReservationRules {
         Optional<Seat> seat = context.state().seat(id);
         return seat.isEmpty()
                 ? Optional.of(Refusal.SEAT_UNKNOWN.rejected())
-                : Eligibility.refused(context, seat.get(), request);
+                : Eligibility.checkAll(context, seat.get(), request);
     }
 
-    Decision checkIn(RuleContext context, SeatCommand.CheckIn command) {
-        var wrong = new WrongStatus(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
-        return change(context, command.reservation(), wrong, room -> PartyRules.isByGuest(context, room), found -> {
-            if (found.isAway()) {
-                return comeBack(context, found, command.proof());
-            }
-            if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
-                return checkInAgain(context, found, command.proof());
-            }
-            return found.status() == Status.CONFIRMED
-                    ? checkIn(context, found, command.proof())
-                    : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
-        });
+    Decision checkIn(RuleContext context, LibraryCommand.CheckIn command) {
+        var statusCheck = new StatusCheck(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
+        return change(
+                context, command.reservation(), statusCheck, room -> PartyRules.isByGuest(context, room), found -> {
+                    if (found.isAway()) {
+                        return endBreak(context, found, command.proof());
+                    }
+                    if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
+                        return checkInAgain(context, found, command.proof());
+                    }
+                    return found.status() == Status.CONFIRMED
+                            ? checkIn(context, found, command.proof())
+                            : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
+                });
     }
 
-    private static Decision checkInAgain(RuleContext context, Reservation there, Optional<Proof> shown) {
-        UserId member = PartyPresence.checkingIn(context, there);
-        Optional<Outcome.Rejected> unproven =
-                ProofRules.refused(context, there, ProofRules.proof(context, there, shown));
-        if (unproven.isPresent()
-                && ProofRules.isByGuest(context, there)
-                && !there.party().present().contains(member)) {
-            return Decision.of(unproven.get());
+    private static Decision checkInAgain(RuleContext context, Reservation present, Optional<Proof> suppliedProof) {
+        UserId member = PartyPresence.memberCheckingIn(context, present);
+        Optional<Outcome.Rejected> proofRefusal =
+                ProofRules.check(context, present, ProofRules.strongestProof(context, present, suppliedProof));
+        if (proofRefusal.isPresent()
+                && ProofRules.isByGuest(context, present)
+                && !present.party().present().contains(member)) {
+            return Decision.of(proofRefusal.get());
         }
-        Optional<SeatEvent> joined =
-                unproven.isEmpty() ? PartyPresence.joined(context, there, member) : Optional.empty();
-        return new Decision(new Outcome.CheckedIn(there), joined.stream().toList());
+        Optional<LibraryEvent> joined =
+                proofRefusal.isEmpty() ? PartyPresence.onMemberJoined(context, present, member) : Optional.empty();
+        return new Decision(new Outcome.CheckedIn(present), joined.stream().toList());
     }
 
     /** Returns whether the user may not know of the first check-in: it was automatic, or by another member. */
-    private static boolean acceptsRepeatedCheckIn(RuleContext context, Reservation there) {
+    private static boolean acceptsRepeatedCheckIn(RuleContext context, Reservation present) {
         return context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
-                && (there.isCheckedInByGate()
-                        || there.details().noCheckIn()
-                        || !there.party().confirmedGuests().isEmpty()
+                && (present.isCheckedInByGate()
+                        || present.details().noCheckIn()
+                        || !present.party().confirmedGuests().isEmpty()
                         || context.has(Behaviour.PARTY_PRESENCE)
-                                && context.seatOf(there).isShared());
+                                && context.seatOf(present).isShared());
     }
 
     /** Checks the user in or ends their break, unless they are present already. */
-    static Decision present(RuleContext context, Reservation open, Optional<Proof> shown) {
+    static Decision ensurePresent(RuleContext context, Reservation open, Optional<Proof> suppliedProof) {
         if (open.status() == Status.CONFIRMED) {
-            return checkIn(context, open, shown);
+            return checkIn(context, open, suppliedProof);
         }
-        return open.isAway() ? comeBack(context, open, shown) : Decision.of(new Outcome.CheckedIn(open));
+        return open.isAway() ? endBreak(context, open, suppliedProof) : Decision.of(new Outcome.CheckedIn(open));
     }
 
-    private static Decision comeBack(RuleContext context, Reservation reservation, Optional<Proof> shown) {
-        Reservation there = PartyPresence.with(
+    private static Decision endBreak(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
+        Reservation present = PartyPresence.withPresence(
                 context,
-                Stays.arrivedAt(context, reservation.cameBack(), context.now()),
-                PartyPresence.checkingIn(context, reservation),
+                Stays.withArrival(context, reservation.afterReturn(), context.now()),
+                PartyPresence.memberCheckingIn(context, reservation),
                 true);
-        return ProofRules.returnRefused(context, reservation, shown)
+        return ProofRules.checkReturn(context, reservation, suppliedProof)
                 .map(Decision::of)
                 .orElseGet(() -> Decision.of(
-                        new Outcome.CheckedIn(there), SeatEvent.Changed.updated(Cause.CAME_BACK, reservation, there)));
+                        new Outcome.CheckedIn(present),
+                        LibraryEvent.Changed.updated(Cause.CAME_BACK, reservation, present)));
     }
 
-    private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> shown) {
-        Instant from = BookingRuleChecks.checkInFrom(context, reservation);
+    private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
+        Instant from = BookingRuleChecks.earliestCheckIn(context, reservation);
         if (context.now().isBefore(from)) {
             var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
-            return Decision.of(context.has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? early.from(from) : early);
+            return Decision.of(context.has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? early.retryableFrom(from) : early);
         }
         if (!context.now().isBefore(reservation.slot().end())) {
             return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());
         }
-        Optional<Proof> proof = ProofRules.proof(context, reservation, shown);
-        Optional<Outcome.Rejected> refused =
-                PartyRules.pending(context, reservation).or(() -> ProofRules.refused(context, reservation, proof));
+        Optional<Proof> proof = ProofRules.strongestProof(context, reservation, suppliedProof);
+        Optional<Outcome.Rejected> refused = PartyRules.checkNotPending(context, reservation)
+                .or(() -> ProofRules.check(context, reservation, proof));
         if (refused.isPresent()) {
             return Decision.of(refused.get());
         }
-        Reservation checkedIn = PartyPresence.with(
+        Reservation checkedIn = PartyPresence.withPresence(
                 context,
                 reservation.checkedInAt(context.now(), proof),
-                PartyPresence.checkingIn(context, reservation),
+                PartyPresence.memberCheckingIn(context, reservation),
                 true);
         return Decision.of(
-                new Outcome.CheckedIn(checkedIn), SeatEvent.Changed.updated(Cause.CHECKED_IN, reservation, checkedIn));
+                new Outcome.CheckedIn(checkedIn),
+                LibraryEvent.Changed.updated(Cause.CHECKED_IN, reservation, checkedIn));
     }
 
-    Decision cancel(RuleContext context, SeatCommand.Cancel command) {
-        var wrong = new WrongStatus(Refusal.CANNOT_CANCEL, status -> !status.isOpen());
-        return change(context, command.reservation(), wrong, found -> {
-            Optional<Outcome.Rejected> late = DeadlineRules.tooLateToCancel(context, found);
+    Decision cancel(RuleContext context, LibraryCommand.Cancel command) {
+        var statusCheck = new StatusCheck(Refusal.CANNOT_CANCEL, status -> !status.isOpen());
+        return change(context, command.reservation(), statusCheck, found -> {
+            Optional<Outcome.Rejected> late = DeadlineRules.checkCancelDeadline(context, found);
             if (late.isPresent()) {
                 return Decision.of(late.get());
             }
-            Reservation over = LocalDayRules.countsUse(context, found)
+            Reservation ended = LocalDayRules.countsElapsedTime(context, found)
                     ? found.endedAt(context.now())
                     : found.with(Status.CANCELLED);
-            Reservation cancelled = Stays.givenBack(context, found, over);
-            Decision freed = freeing(
+            Reservation cancelled = Stays.markRelinquished(context, found, ended);
+            Decision freed = withOfferOfFreedTime(
                     context,
                     new Outcome.Cancelled(cancelled),
-                    SeatEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
+                    LibraryEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
                     found);
-            return NoShowRules.cancelledLate(context, found).map(freed::with).orElse(freed);
+            return NoShowRules.countLateCancellation(context, found)
+                    .map(freed::with)
+                    .orElse(freed);
         });
     }
 
-    /** Returns a decision that also offers the time of {@code given} to the waitlist. */
-    static Decision freeing(RuleContext context, Outcome outcome, SeatEvent event, Reservation given) {
+    /** Returns a decision that also offers the time of {@code released} to the waitlist. */
+    static Decision withOfferOfFreedTime(
+            RuleContext context, Outcome outcome, LibraryEvent event, Reservation released) {
         return new Decision(
                 outcome,
-                Stream.concat(Stream.of(event), OfferRules.seatFreed(context, given, new DoneSoFar()).stream())
+                Stream.concat(
+                                Stream.of(event),
+                                OfferRules.offerFreedSeat(context, released, new PartialDecision()).stream())
                         .toList());
     }
 
     /** The statuses that prevent a change, and the refusal for them. */
-    record WrongStatus(Refusal refusal, Predicate<Status> is) {}
+    record StatusCheck(Refusal refusal, Predicate<Status> isForbidden) {}
 
     /**
      * Checks the actor's permission, applies any deadline that has passed, checks the status, and then runs the change.
      */
-    Decision change(RuleContext context, ReservationId id, WrongStatus wrong, Function<Reservation, Decision> change) {
-        return change(context, id, wrong, any -> false, change);
+    Decision change(
+            RuleContext context, ReservationId id, StatusCheck statusCheck, Function<Reservation, Decision> change) {
+        return change(context, id, statusCheck, any -> false, change);
     }
 
     /**
@@ -281,7 +293,7 @@ final class ReservationRules {
     private Decision change(
             RuleContext context,
             ReservationId id,
-            WrongStatus wrong,
+            StatusCheck statusCheck,
             Predicate<Reservation> isShared,
             Function<Reservation, Decision> change) {
         Optional<Reservation> found = find(context, id);
@@ -292,16 +304,16 @@ final class ReservationRules {
         if (!context.actor().mayActFor(reservation.user()) && !isShared.test(reservation)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        TickRules.Current current = ticks.catchUp(context, reservation);
+        TickRules.UpToDateReservation current = ticks.applyDueDeadlines(context, reservation);
         Status status = current.reservation().status();
         return current.then(
-                wrong.is().test(status)
-                        ? Decision.of(wrong.refusal().rejected(status))
+                statusCheck.isForbidden().test(status)
+                        ? Decision.of(statusCheck.refusal().rejected(status))
                         : change.apply(current.reservation()));
     }
 
     /** Finds a reservation in the state or in the history. */
     Optional<Reservation> find(RuleContext context, ReservationId id) {
-        return context.state().reservation(id).or(() -> past.apply(id));
+        return context.state().reservation(id).or(() -> pastReservations.apply(id));
     }
 }

@@ -1,24 +1,24 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.LiveReservation;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +29,14 @@ import java.util.function.Function;
  *
  * @param start the start of the reservation being decided, which determines the date-dependent rules that apply
  */
-record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
+record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) {
 
-    RuleContext(SeatState state, Actor actor, Instant now) {
+    RuleContext(LibraryState state, Actor actor, Instant now) {
         this(state, actor, now, now);
     }
 
     /** Returns the context for a reservation with this slot. */
-    RuleContext about(Slot slot) {
+    RuleContext forSlot(Slot slot) {
         return slot.start().equals(start) ? this : new RuleContext(state, actor, now, slot.start());
     }
 
@@ -48,13 +48,13 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     /** Returns the booking rules of a reservation. */
     BookingRules rules(Reservation reservation) {
         return state.seat(reservation.seat())
-                .map(seat -> about(reservation.slot()).rules(seat, reservation.user()))
+                .map(seat -> forSlot(reservation.slot()).rules(seat, reservation.user()))
                 .orElse(BookingRules.NONE);
     }
 
     /** Returns the booking rules that bind the actor, which are none for staff. */
-    BookingRules binding(Reservation reservation) {
-        return actor.staff() ? BookingRules.NONE : rules(reservation);
+    BookingRules bindingRules(Reservation reservation) {
+        return actor.isStaff() ? BookingRules.NONE : rules(reservation);
     }
     /** Returns whether the cluster has the behaviour. */
     boolean has(Behaviour behaviour) {
@@ -70,8 +70,9 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
     /** Returns the user with all sessions ended. */
     User signedOut(User user) {
-        AccountStanding standing = user.standing();
-        return user.with(has(Behaviour.SESSION_REVOCATION) ? standing.signedOutAgain(now) : standing.signedOutAt(now));
+        AccountDetails details = user.details();
+        return user.with(
+                has(Behaviour.SESSION_REVOCATION) ? details.signedOutMonotonically(now) : details.signedOutAt(now));
     }
 
     /** Returns the booking rules for a user at a seat. */
@@ -80,12 +81,12 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     }
 
     /** Returns the booking rules that bind the actor, which are none for staff. */
-    BookingRules binding(Seat seat, UserId user) {
-        return actor.staff() ? BookingRules.NONE : rules(seat, user);
+    BookingRules bindingRules(Seat seat, UserId user) {
+        return actor.isStaff() ? BookingRules.NONE : rules(seat, user);
     }
 
     /** Returns the context with the user as the actor. */
-    RuleContext by(UserId user) {
+    RuleContext asUser(UserId user) {
         Role role = state.user(user).map(User::role).orElse(Role.STUDENT);
         return new RuleContext(state, new Actor(user, role, ""), now, start);
     }
@@ -93,7 +94,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     /**
      * Returns whether the user moved from this reservation to a seat under the same limit, so that both count as one.
      */
-    boolean hasMovedOn(Reservation left, BookingRule limit) {
+    boolean hasMovedWithinLimit(Reservation left, BookingRule limit) {
         Instant moved = left.slot().end();
         return left.status() == Reservation.Status.COMPLETED
                 && state.reservationsOf(left.user()).stream()
@@ -104,18 +105,19 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
     /** Returns whether both seats take their value for a limit from the same scope. Always true below level 2. */
     boolean isSameLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
-        return !has(Behaviour.LIMITS_PER_PLACE) || setFor(limit, one, user).equals(setFor(limit, other, user));
+        return !has(Behaviour.LIMITS_PER_PLACE)
+                || sourceScope(limit, one, user).equals(sourceScope(limit, other, user));
     }
 
-    private Optional<Scope> setFor(BookingRule limit, SeatId seat, UserId user) {
-        return state.seat(seat).flatMap(found -> setFor(limit, Scope.of(found), user));
+    private Optional<Scope> sourceScope(BookingRule limit, SeatId seat, UserId user) {
+        return state.seat(seat).flatMap(found -> sourceScope(limit, Scope.of(found), user));
     }
 
     /**
      * Resolves a place name entered by a user to its stored spelling, and passes it to {@code decide}. Refuses an
      * unknown place.
      */
-    Decision at(Scope typed, Function<Scope, Decision> decide) {
+    Decision withResolvedScope(Scope typed, Function<Scope, Decision> decide) {
         Optional<Scope> found = state.places().find(typed);
         if (found.isEmpty()) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
@@ -128,21 +130,21 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
      * Returns the user's reservations that count towards a limit at the seat: those in the place that sets the limit,
      * excluding areas with their own value. Below level 2 all reservations count.
      */
-    List<LiveReservation> countedWith(BookingRule limit, Seat seat, UserId user, List<LiveReservation> others) {
+    List<LiveReservation> countedTowards(BookingRule limit, Seat seat, UserId user, List<LiveReservation> others) {
         if (others.isEmpty()
                 || !has(Behaviour.LIMITS_PER_PLACE)
                 || !state.rules().dependsOnPlace(limit)) {
             return others;
         }
-        Optional<Scope> place = setFor(limit, Scope.of(seat), user);
+        Optional<Scope> place = sourceScope(limit, Scope.of(seat), user);
         return others.stream()
-                .filter(each -> setFor(limit, each.seat(), user).equals(place))
+                .filter(each -> sourceScope(limit, each.seat(), user).equals(place))
                 .toList();
     }
 
     /** Returns the scope that supplies the rule's value for the user in a place. */
-    Optional<Scope> setFor(BookingRule rule, Scope place, UserId user) {
-        return state.rules().setFor(rule, place.of(User.groupOf(state.user(user))), start);
+    Optional<Scope> sourceScope(BookingRule rule, Scope place, UserId user) {
+        return state.rules().sourceScope(rule, place.of(User.groupOf(state.user(user))), start);
     }
 
     /** Returns the opening hours and time zone of the seat's area. */
@@ -153,9 +155,10 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     /**
      * Refuses a slot that would be invalid for every seat. At level 0 the refusal omits when the slot becomes possible.
      */
-    Optional<Outcome.Rejected> refuses(Policy policy, Seat seat, Slot slot) {
-        return policy.refuses(slot, calendar(seat), now)
-                .map(refused -> has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refused : refused.from(Optional.empty()));
+    Optional<Outcome.Rejected> checkSlot(Policy policy, Seat seat, Slot slot) {
+        return policy.check(slot, calendar(seat), now)
+                .map(refused ->
+                        has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refused : refused.retryableFrom(Optional.empty()));
     }
 
     /** Returns the stored spelling of a branch name. Level 0 uses names as typed. */
@@ -172,7 +175,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
      * Returns the slot without any initial part in which the seat was used and has since been freed. Requests for "now"
      * start at the full minute, and the previous user may have left within that minute.
      */
-    Slot sinceFree(SeatId seat, Slot slot) {
+    Slot trimToFreeTime(SeatId seat, Slot slot) {
         if (!has(Behaviour.STARTED_SLOTS_ADJUSTED)
                 || !slot.start().isBefore(now)
                 || !slot.end().isAfter(now)) {
@@ -180,31 +183,31 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         }
         Optional<Instant> left =
                 state.overlapping(seat, slot).map(each -> each.slot().end()).filter(end -> !end.isAfter(now));
-        return left.isEmpty() ? slot : sinceFree(seat, new Slot(left.get(), slot.end()));
+        return left.isEmpty() ? slot : trimToFreeTime(seat, new Slot(left.get(), slot.end()));
     }
 
     /**
      * Returns the slot of a new reservation: without the time before today, so that it can't claim yesterday's rules
-     * and quotas, and {@linkplain #sinceFree since the seat is free}.
+     * and quotas, and {@linkplain #trimToFreeTime since the seat is free}.
      */
-    Slot claimed(SeatId id, Slot slot) {
+    Slot effectiveSlot(SeatId id, Slot slot) {
         if (!has(Behaviour.RULES_OF_EACH_DAY)
                 || !slot.start().isBefore(now)
                 || !slot.end().isAfter(now)) {
-            return sinceFree(id, slot);
+            return trimToFreeTime(id, slot);
         }
-        Calendar calendar = state.seat(id).map(this::calendar).orElse(Calendar.ALWAYS);
-        return sinceFree(id, slot.from(calendar.beginOfOpeningDay(calendar.openingDay(now))));
+        Calendar calendar = state.seat(id).map(this::calendar).orElse(Calendar.ALWAYS_OPEN);
+        return trimToFreeTime(id, slot.from(calendar.startOfOpeningDay(calendar.openingDay(now))));
     }
 
     /** Returns the slot as it is compared with length limits: seconds are ignored if it has begun. */
-    Slot inMinutes(Slot slot) {
-        return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.inMinutes();
+    Slot truncatedIfStarted(Slot slot) {
+        return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.truncatedToMinutes();
     }
 
     /** Returns the part of a slot that is not in the past. */
-    Slot rest(Slot slot) {
-        return new Slot(fromNow(slot.start()), slot.end());
+    Slot remainder(Slot slot) {
+        return new Slot(notBeforeNow(slot.start()), slot.end());
     }
 
     /** Returns {@code time}, or now if that is earlier. A device's clock may be ahead. */
@@ -213,7 +216,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     }
 
     /** Returns {@code start}, or now if that is later. */
-    Instant fromNow(Instant start) {
+    Instant notBeforeNow(Instant start) {
         return start.isAfter(now) ? start : now;
     }
 }

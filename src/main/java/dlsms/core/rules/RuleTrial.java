@@ -1,20 +1,20 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.LimitPeriod;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Party;
+import dlsms.core.model.QuotaPeriod;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,9 +32,9 @@ import java.util.TreeMap;
 public final class RuleTrial {
 
     /** The longest time for which a daily or weekly quota counts a reservation after its end. */
-    private static final Duration COUNTED = Duration.ofDays(8);
+    private static final Duration QUOTA_RETENTION = Duration.ofDays(8);
 
-    private final SeatState state;
+    private final LibraryState state;
     private final boolean countsMonths;
     private final SortedMap<UserId, List<Reservation>> accepted = new TreeMap<>();
 
@@ -48,10 +48,10 @@ public final class RuleTrial {
      *
      * @param state a state with the rules to try and no reservations
      */
-    public RuleTrial(SeatState state) {
+    public RuleTrial(LibraryState state) {
         this.state = state;
         this.countsMonths = state.rules().all().stream()
-                .anyMatch(rules -> LimitPeriod.MONTH.isLimitedBy(rules) || LimitPeriod.TERM.isLimitedBy(rules));
+                .anyMatch(rules -> QuotaPeriod.MONTH.isLimitedBy(rules) || QuotaPeriod.TERM.isLimitedBy(rules));
     }
 
     /** Returns whether a trial evaluates the rule. Past reservations don't record what the other rules depend on. */
@@ -76,9 +76,9 @@ public final class RuleTrial {
     }
 
     /** Returns whether a trial replays the reservation. Cancellations need their time, and must be the user's own. */
-    public static boolean replays(Reservation made) {
-        return made.status() != Reservation.Status.CANCELLED
-                || made.details().stay().resumableUntil().isPresent();
+    public static boolean isReplayable(Reservation reservation) {
+        return reservation.status() != Reservation.Status.CANCELLED
+                || reservation.details().stay().resumableUntil().isPresent();
     }
 
     /** Returns the last reservation of a stay as if it had originally been made for the whole stay. */
@@ -104,47 +104,52 @@ public final class RuleTrial {
      * Returns why the trial's rules would have denied the user the seat. Call it for each reservation in the order of
      * creation.
      */
-    public Optional<Outcome.Rejected> refused(Reservation made) {
-        releaseUntil(made.created());
-        List<Reservation> before = accepted.computeIfAbsent(made.user(), user -> new ArrayList<>());
+    public Optional<Outcome.Rejected> replay(Reservation reservation) {
+        releaseUntil(reservation.created());
+        List<Reservation> before = accepted.computeIfAbsent(reservation.user(), user -> new ArrayList<>());
         if (!countsMonths) {
-            before.removeIf(each -> each.slot().end().plus(COUNTED).isBefore(made.created()));
+            before.removeIf(each -> each.slot().end().plus(QUOTA_RETENTION).isBefore(reservation.created()));
         }
-        RuleContext context = by(made.user(), made.created()).about(made.slot());
-        BookingRules rules = context.rules(made);
-        boolean satDown = made.checkedIn().equals(Optional.of(made.created()))
-                && !made.details().noCheckIn();
+        RuleContext context =
+                contextFor(reservation.user(), reservation.created()).forSlot(reservation.slot());
+        BookingRules rules = context.rules(reservation);
+        boolean isWalkIn = reservation.checkedIn().equals(Optional.of(reservation.created()))
+                && !reservation.details().noCheckIn();
         var request = new SeatRequest(
-                        satDown ? BookingPath.SIT_DOWN : BookingPath.RESERVE,
-                        made.user(),
-                        withoutExtraTime(made, rules))
-                .after(before);
-        Optional<Outcome.Rejected> refused = state.seat(made.seat())
-                .flatMap(seat -> Eligibility.refusedByRules(context, seat, request)
-                        .or(() -> tooFewPeople(made.party(), rules))
-                        .or(() -> guestOverLimit(made, rules)))
+                        isWalkIn ? BookingPath.SIT_DOWN : BookingPath.RESERVE,
+                        reservation.user(),
+                        withoutExtraTime(reservation, rules))
+                .withUncommitted(before);
+        Optional<Outcome.Rejected> refusal = state.seat(reservation.seat())
+                .flatMap(seat -> Eligibility.checkRules(context, seat, request)
+                        .or(() -> checkPartySize(reservation.party(), rules))
+                        .or(() -> checkGuestLimits(reservation, rules)))
                 .or(() -> rules.value(BookingRule.EXTENSIONS_MAX)
-                        .filter(max -> made.details().extensions() > max)
+                        .filter(max -> reservation.details().extensions() > max)
                         .map(Refusal.EXTENDED_ENOUGH::rejected));
-        if (refused.isPresent()) {
-            return refused;
+        if (refusal.isPresent()) {
+            return refusal;
         }
-        Reservation open = made.confirmed()
-                .with(ReservationDetails.USUAL.withUncounted(satDown && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE)))
-                .withCheckInDeadline(state.seat(made.seat())
-                        .flatMap(seat -> BookingRuleChecks.checkInDeadline(context, seat, made.user(), made.slot())));
+        Reservation open = reservation
+                .asConfirmed()
+                .with(ReservationDetails.DEFAULT.withUncounted(
+                        isWalkIn && rules.isEnabled(BookingRule.SITTING_DOWN_IS_FREE)))
+                .withCheckInDeadline(state.seat(reservation.seat())
+                        .flatMap(seat -> BookingRuleChecks.checkInDeadline(
+                                context, seat, reservation.user(), reservation.slot())));
         before.add(open);
-        if (made.status() == Reservation.Status.CANCELLED) {
-            cancelled(open, made.details().stay().givenBack().orElseThrow());
+        if (reservation.status() == Reservation.Status.CANCELLED) {
+            scheduleCancellation(
+                    open, reservation.details().stay().relinquishedAt().orElseThrow());
             return Optional.empty();
         }
-        boolean isLate = !satDown
+        boolean isLate = !isWalkIn
                 && rules.has(BookingRule.CHECK_IN_LATE_MINUTES)
-                && made.checkedIn().filter(deadline(open)::isBefore).isPresent();
-        if (rules.isOn(BookingRule.NO_CHECK_IN) || !isLate && made.status() != Reservation.Status.NO_SHOW) {
-            charge(
+                && reservation.checkedIn().filter(deadline(open)::isBefore).isPresent();
+        if (rules.isEnabled(BookingRule.NO_CHECK_IN) || !isLate && reservation.status() != Reservation.Status.NO_SHOW) {
+            applyCharges(
                     context,
-                    SeatEvent.Changed.updated(Cause.COMPLETED, open, made.with(Reservation.Status.COMPLETED)),
+                    LibraryEvent.Changed.updated(Cause.COMPLETED, open, reservation.with(Reservation.Status.COMPLETED)),
                     Optional.empty());
             return Optional.empty();
         }
@@ -156,9 +161,9 @@ public final class RuleTrial {
      * Returns the slot without the extra time that an extension could have added, which is what the user had to
      * reserve.
      */
-    private static Slot withoutExtraTime(Reservation made, BookingRules rules) {
-        Slot slot = made.slot();
-        int extra = made.details().extensions() > 0
+    private static Slot withoutExtraTime(Reservation reservation, BookingRules rules) {
+        Slot slot = reservation.slot();
+        int extra = reservation.details().extensions() > 0
                 ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
                 : 0;
         return rules.value(BookingRule.MINUTES_MAX)
@@ -169,7 +174,7 @@ public final class RuleTrial {
                 .orElse(slot);
     }
 
-    private static Optional<Outcome.Rejected> tooFewPeople(Party party, BookingRules rules) {
+    private static Optional<Outcome.Rejected> checkPartySize(Party party, BookingRules rules) {
         return rules.value(BookingRule.CONFIRMATIONS_MIN)
                 .filter(min -> party.guests().size() < min)
                 .map(Refusal.TOO_FEW_GUESTS::rejected)
@@ -179,27 +184,29 @@ public final class RuleTrial {
     }
 
     /** Refuses a meeting that a confirmed guest's own limits or suspension would not have allowed. */
-    private Optional<Outcome.Rejected> guestOverLimit(Reservation room, BookingRules rules) {
-        if (!rules.isOn(BookingRule.LIMITS_FOR_GUESTS)) {
+    private Optional<Outcome.Rejected> checkGuestLimits(Reservation room, BookingRules rules) {
+        if (!rules.isEnabled(BookingRule.LIMITS_FOR_GUESTS)) {
             return Optional.empty();
         }
         return room.party().confirmedGuests().stream()
                 // The state holds no reservations, and only the path of an offer counts those in the request.
-                .flatMap(guest -> Eligibility.refusedByRules(
-                        by(guest, room.created()),
+                .flatMap(guest -> Eligibility.checkRules(
+                        contextFor(guest, room.created()),
                         state.seat(room.seat()).orElseThrow(),
                         new SeatRequest(BookingPath.OFFER, guest, room.slot())
-                                .after(accepted.getOrDefault(guest, List.of())))
+                                .withUncommitted(accepted.getOrDefault(guest, List.of())))
                         .stream())
-                .filter(why -> why.refusal() != Refusal.TOO_MANY_OPEN && why.refusal() != Refusal.GAP_TOO_SHORT)
+                .filter(rejected ->
+                        rejected.refusal() != Refusal.TOO_MANY_OPEN && rejected.refusal() != Refusal.GAP_TOO_SHORT)
                 .findFirst()
                 .map(any -> Refusal.GUEST_OVER_LIMIT.rejected());
     }
 
     /** Schedules a cancellation. If it comes after a deadline, the reservation becomes a no-show instead. */
-    private void cancelled(Reservation open, Instant time) {
+    private void scheduleCancellation(Reservation open, Instant time) {
         boolean isInTime = time.isBefore(deadline(open))
-                && DeadlineRules.tooLateToCancel(by(open.user(), time), open).isEmpty();
+                && DeadlineRules.checkCancelDeadline(contextFor(open.user(), time), open)
+                        .isEmpty();
         releases.add(
                 isInTime ? new Release(open, time, Cause.CANCELLED) : new Release(open, deadline(open), Cause.NO_SHOW));
     }
@@ -208,35 +215,35 @@ public final class RuleTrial {
         while (!releases.isEmpty() && !releases.peek().time().isAfter(moment)) {
             Release release = releases.remove();
             Reservation open = release.open();
-            RuleContext context = by(open.user(), release.time());
+            RuleContext context = contextFor(open.user(), release.time());
             accepted.get(open.user()).remove(open);
-            if (context.rules(open).isOn(BookingRule.NO_CHECK_IN)) {
+            if (context.rules(open).isEnabled(BookingRule.NO_CHECK_IN)) {
                 continue;
             }
             if (release.cause() == Cause.NO_SHOW) {
-                charge(
+                applyCharges(
                         context,
-                        SeatEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)),
-                        NoShowRules.missed(context, open, new DoneSoFar()));
+                        LibraryEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)),
+                        NoShowRules.countNoShow(context, open, new PartialDecision()));
             } else {
-                Reservation over = Stays.givenBack(context, open, open.with(Reservation.Status.CANCELLED));
-                charge(
+                Reservation ended = Stays.markRelinquished(context, open, open.with(Reservation.Status.CANCELLED));
+                applyCharges(
                         context,
-                        SeatEvent.Changed.updated(Cause.CANCELLED, open, over),
-                        NoShowRules.cancelledLate(context, open));
+                        LibraryEvent.Changed.updated(Cause.CANCELLED, open, ended),
+                        NoShowRules.countLateCancellation(context, open));
             }
         }
     }
 
     /** Applies the changes of accounts that follow from the end of a reservation. The state holds no reservations. */
-    private void charge(RuleContext context, SeatEvent end, Optional<SeatEvent> penalty) {
+    private void applyCharges(RuleContext context, LibraryEvent end, Optional<LibraryEvent> penalty) {
         Decision ended = Decision.of(new Outcome.Done(), end);
-        ChargeRules.recorded(context, penalty.map(ended::with).orElse(ended)).events().stream()
+        QuotaChargeRules.withCharges(context, penalty.map(ended::with).orElse(ended)).events().stream()
                 .skip(1)
                 .forEach(state::apply);
     }
 
-    private RuleContext by(UserId user, Instant time) {
+    private RuleContext contextFor(UserId user, Instant time) {
         return new RuleContext(state, new Actor(user, Role.STUDENT, ""), time);
     }
 

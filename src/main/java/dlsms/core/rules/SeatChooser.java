@@ -1,19 +1,19 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,20 +40,24 @@ final class SeatChooser {
     /**
      * Tries candidates from best to worst, and returns the first result.
      *
-     * @param together the number of adjacent seats
+     * @param adjacentSeats the number of adjacent seats
      * @param isUsable a further condition for each seat
      */
-    static <T> Optional<T> first(
+    static <T> Optional<T> firstResult(
             RuleContext context,
-            SeatWish wish,
-            int together,
+            SeatCriteria criteria,
+            int adjacentSeats,
             Predicate<Seat> isUsable,
             Function<Candidate, Optional<T>> attempt) {
-        boolean hasAccessible = !context.state().seatIndex().with(ACCESSIBLE).isEmpty();
-        for (boolean sparesAccessible : hasAccessible ? List.of(true, false) : List.of(false)) {
-            for (int at = 0; at < wish.preferences().size(); at++) {
-                var search = new SeatSearch(context, wish, wish.preferences().get(at), sparesAccessible, isUsable);
-                for (var seats = search.inNextArea(together); !seats.isEmpty(); seats = search.inNextArea(together)) {
+        boolean hasAccessible =
+                !context.state().seatIndex().withFeature(ACCESSIBLE).isEmpty();
+        for (boolean skipsAccessible : hasAccessible ? List.of(true, false) : List.of(false)) {
+            for (int at = 0; at < criteria.preferences().size(); at++) {
+                var search =
+                        new SeatSearch(context, criteria, criteria.preferences().get(at), skipsAccessible, isUsable);
+                for (var seats = search.inNextArea(adjacentSeats);
+                        !seats.isEmpty();
+                        seats = search.inNextArea(adjacentSeats)) {
                     Optional<T> result = attempt.apply(new Candidate(at, seats));
                     if (result.isPresent()) {
                         return result;
@@ -71,10 +75,10 @@ final class SeatChooser {
             int people,
             SeatPreference preference,
             Predicate<Seat> isUsable) {
-        var wish = new SeatWish(user, slot, List.of(preference), new PartyWish(people, List.of()));
-        return first(
+        var criteria = new SeatCriteria(user, slot, List.of(preference), new PartyRequest(people, List.of()));
+        return firstResult(
                 context,
-                wish,
+                criteria,
                 1,
                 isUsable,
                 candidate -> Optional.of(candidate.seats().getFirst()));
@@ -86,35 +90,36 @@ final class SeatChooser {
      */
     static Optional<Seat> replacement(RuleContext context, Reservation from, Predicate<Seat> isUsable) {
         Seat own = context.seatOf(from);
-        if (PartyRules.isOnAnyDay(context, from, BookingRule.APPROVAL_HOURS)) {
+        if (PartyRules.isEnabledOnAnyDay(context, from, BookingRule.APPROVAL_HOURS)) {
             return Optional.empty();
         }
-        var alike = new SeatPreference(Optional.empty(), Scope.of(own), own.features(), Optional.of(own.id()));
+        var equivalent = new SeatPreference(Optional.empty(), Scope.of(own), own.features(), Optional.of(own.id()));
         // Without a stated party size, the room's capacity is all that is known of the need.
         int capacity = own.details().people();
         int people = from.party().people() > 1 ? Math.min(from.party().people(), capacity) : capacity;
         Predicate<Seat> isOther = isUsable.and(
                 seat -> seat.area().equals(own.area()) && !seat.id().equals(own.id()));
-        Slot rest = context.rest(from.slot());
+        Slot remainder = context.remainder(from.slot());
         // Better-equipped seats come last, because other users may need their features.
         return best(
                         context,
                         from.user(),
-                        rest,
+                        remainder,
                         people,
-                        alike,
+                        equivalent,
                         isOther.and(seat -> own.features().containsAll(seat.features())))
-                .or(() -> best(context, from.user(), rest, people, alike, isOther));
+                .or(() -> best(context, from.user(), remainder, people, equivalent, isOther));
     }
 
     /** Returns the best free seat for a waitlist entry. */
-    static Optional<Seat> forWaiting(RuleContext context, WaitlistEntry entry, Slot slot, Predicate<Seat> isUsable) {
+    static Optional<Seat> forWaitlistEntry(
+            RuleContext context, WaitlistEntry entry, Slot slot, Predicate<Seat> isUsable) {
         var place = new SeatPreference(
                 entry.seat(),
                 new Scope(entry.branch(), entry.area()),
-                entry.needs().map(SeatNeeds::features).orElse(List.of()),
+                entry.requirements().map(SeatRequirements::features).orElse(List.of()),
                 Optional.empty());
-        int people = entry.needs().map(SeatNeeds::people).orElse(1);
+        int people = entry.requirements().map(SeatRequirements::people).orElse(1);
         return best(context, entry.user(), slot, people, place, isUsable)
                 .or(() -> best(context, entry.user(), slot, people, place.with(SeatFeature.GROUP_ROOM), isUsable));
     }
@@ -128,12 +133,12 @@ final class SeatChooser {
             return true;
         }
         boolean isNamed = entry.seat().isPresent() || !entry.area().isEmpty();
-        int people = entry.needs()
-                .map(SeatNeeds::people)
+        int people = entry.requirements()
+                .map(SeatRequirements::people)
                 .orElse(isNamed ? seat.details().people() : 1);
         var request = new SeatRequest(BookingPath.OFFER, entry.user(), slot);
         return !seat.isReported(slot)
-                && RuledRequest.of(context.by(entry.user()), seat, request).days().stream()
+                && BookingAttempt.of(context.asUser(entry.user()), seat, request).days().stream()
                         .allMatch(day -> people >= peopleMin(day.rules()));
     }
 
@@ -143,12 +148,12 @@ final class SeatChooser {
                 rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0) + 1);
     }
 
-    static boolean asksForAccessible(SeatPreference preference) {
+    static boolean requestsAccessible(SeatPreference preference) {
         return preference.features().contains(ACCESSIBLE);
     }
 
-    static boolean asksForAccessible(WaitlistEntry entry) {
-        return entry.needs()
+    static boolean requestsAccessible(WaitlistEntry entry) {
+        return entry.requirements()
                 .filter(needs -> needs.features().contains(ACCESSIBLE))
                 .isPresent();
     }

@@ -1,21 +1,21 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.SeatReport;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatReport;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,21 +31,24 @@ import java.util.stream.Stream;
  */
 final class SeatProblemRules {
 
-    /** The maximum number of reports per user within {@link #COUNTED}, so that nobody can empty a room with them. */
+    /**
+     * The maximum number of reports per user within {@link #REPORT_LIMIT_PERIOD}, so that nobody can empty a room with
+     * them.
+     */
     static final int REPORTS_MAX = 3;
 
-    private static final Duration COUNTED = Duration.ofDays(1);
+    private static final Duration REPORT_LIMIT_PERIOD = Duration.ofDays(1);
 
     /** How long a seat counts as occupied. Below level 4: how long it is avoided after the reporter has left. */
-    private static final Duration AVOIDED = Duration.ofHours(1);
+    private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
 
     private final ReservationRules reservations;
-    private final ChangeRules changes;
-    private final ClosingRules closing;
+    private final ReservationChangeRules changes;
+    private final SeatChangeRules seatChanges;
 
-    SeatProblemRules(ReservationRules reservations, ChangeRules changes, ClosingRules closing) {
+    SeatProblemRules(ReservationRules reservations, ReservationChangeRules changes, SeatChangeRules seatChanges) {
         this.reservations = reservations;
-        this.closing = closing;
+        this.seatChanges = seatChanges;
         this.changes = changes;
     }
 
@@ -53,75 +56,75 @@ final class SeatProblemRules {
      * Reports a seat problem. Only a user who is present can see it, so a report must meet the conditions of a
      * check-in.
      */
-    Decision report(RuleContext context, SeatCommand.ReportProblem command) {
-        var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_MOVE, status -> !status.isOpen());
-        return reservations.change(context, command.reservation(), wrong, found -> {
-            Decision arrival = ReservationRules.present(context, found, command.proof());
+    Decision report(RuleContext context, LibraryCommand.ReportProblem command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
+        return reservations.change(context, command.reservation(), statusCheck, found -> {
+            Decision arrival = ReservationRules.ensurePresent(context, found, command.proof());
             if (!(arrival.outcome() instanceof Outcome.CheckedIn(Reservation present))) {
                 return arrival;
             }
             Reservation reported = present.with(present.details().with(new SeatProblem(command.kind(), context.now())));
-            Decision noted = arrival.with(SeatEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
+            Decision noted = arrival.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
             if (!context.has(Behaviour.SEAT_REPORTS)) {
-                return relocated(context, reported).after(noted.events());
+                return relocate(context, reported).precededBy(noted.events());
             }
-            return tooMany(context)
+            return checkReportLimit(context)
                     .map(Decision::of)
-                    .orElseGet(() -> relocated(context, reported)
-                            .after(noted.followedBy(opened(context, reported, command.kind()))
+                    .orElseGet(() -> relocate(context, reported)
+                            .precededBy(noted.followedBy(openReport(context, reported, command.kind()))
                                     .events()));
         });
     }
 
     private static List<Instant> recentReports(RuleContext context, User user) {
-        return user.standing().history().problemReports().stream()
-                .filter(context.now().minus(COUNTED)::isBefore)
+        return user.details().history().problemReports().stream()
+                .filter(context.now().minus(REPORT_LIMIT_PERIOD)::isBefore)
                 .toList();
     }
 
     private static Optional<User> limitedReporter(RuleContext context) {
-        return context.actor().staff()
+        return context.actor().isStaff()
                 ? Optional.empty()
                 : context.state().user(context.actor().user());
     }
 
-    private static Optional<Outcome.Rejected> tooMany(RuleContext context) {
+    private static Optional<Outcome.Rejected> checkReportLimit(RuleContext context) {
         return limitedReporter(context)
                 .map(user -> recentReports(context, user))
                 .filter(recent -> recent.size() >= REPORTS_MAX)
                 .map(recent -> Refusal.TOO_MANY_REPORTS
                         .rejected(REPORTS_MAX)
-                        .from(recent.getFirst().plus(COUNTED)));
+                        .retryableFrom(recent.getFirst().plus(REPORT_LIMIT_PERIOD)));
     }
 
     /** Returns the events that open the seat's report and count it for the reporter. */
-    private static List<SeatEvent> opened(RuleContext context, Reservation reported, SeatProblem.Kind kind) {
+    private static List<LibraryEvent> openReport(RuleContext context, Reservation reported, SeatProblem.Kind kind) {
         Seat seat = context.seatOf(reported);
         Instant end = kind == SeatProblem.Kind.BROKEN
                 ? endOfDay(context, seat)
-                : context.now().plus(AVOIDED);
+                : context.now().plus(OCCUPIED_DURATION);
         SeatReport report = seat.details()
                 .report()
                 .filter(open -> open.period().end().isAfter(end))
                 .orElse(new SeatReport(kind, new Slot(context.now(), end)));
-        List<SeatEvent> events = new ArrayList<>();
-        events.add(SeatEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
+        List<LibraryEvent> events = new ArrayList<>();
+        events.add(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
         limitedReporter(context).ifPresent(user -> {
             List<Instant> times = Stream.concat(recentReports(context, user).stream(), Stream.of(context.now()))
                     .toList();
-            events.add(SeatEvent.Changed.updated(
-                    Cause.USE_COUNTED, user, user.with(user.standing().history().withProblemReports(times))));
+            events.add(LibraryEvent.Changed.updated(
+                    Cause.USE_COUNTED, user, user.with(user.details().history().withProblemReports(times))));
         });
         return events;
     }
 
     private static Instant endOfDay(RuleContext context, Seat seat) {
         Calendar calendar = context.calendar(seat);
-        return calendar.beginOfOpeningDay(calendar.openingDay(context.now()).plusDays(1));
+        return calendar.startOfOpeningDay(calendar.openingDay(context.now()).plusDays(1));
     }
 
     /** Ends a seat's report. Ending one that is already over succeeds. */
-    Decision end(RuleContext context, SeatCommand.EndSeatReport command) {
+    Decision endReport(RuleContext context, LibraryCommand.EndSeatReport command) {
         Optional<Seat> found = context.state().seat(command.seat());
         if (found.isEmpty()) {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
@@ -132,37 +135,37 @@ final class SeatProblemRules {
         }
         Seat after = seat.with(Optional.empty());
         if (!command.closeForToday()) {
-            return Decision.of(new Outcome.Changed(after), ended(seat));
+            return Decision.of(new Outcome.Changed(after), reportEndedEvent(seat));
         }
-        var closure = new SeatDetails.Closing(
+        var closure = new SeatDetails.Closure(
                 new Slot(context.now(), endOfDay(context, seat)),
                 context.actor().reason());
-        return closing.change(
+        return seatChanges.change(
                 context,
                 seat,
-                SeatChange.builder().closing(closure).build().of(after, context.now()),
-                SeatCommand.WhenReserved.MOVE);
+                SeatChange.builder().closing(closure).build().applyTo(after, context.now()),
+                LibraryCommand.WhenReserved.MOVE);
     }
 
-    private static SeatEvent ended(Seat reported) {
-        return SeatEvent.Changed.updated(Cause.SEAT_REPORT_ENDED, reported, reported.with(Optional.empty()));
+    private static LibraryEvent reportEndedEvent(Seat reported) {
+        return LibraryEvent.Changed.updated(Cause.SEAT_REPORT_ENDED, reported, reported.with(Optional.empty()));
     }
 
     /** Returns the events for the reports whose time is over. */
-    static List<SeatEvent> expired(RuleContext context, int max) {
+    static List<LibraryEvent> expireReports(RuleContext context, int max) {
         return context.state().seatIndex().reported().stream()
                 .filter(seat ->
                         !seat.details().report().orElseThrow().period().end().isAfter(context.now()))
                 .limit(max)
-                .map(SeatProblemRules::ended)
+                .map(SeatProblemRules::reportEndedEvent)
                 .toList();
     }
 
     /** Ends the reports of the seats at which the command has checked somebody in. Gates don't see the seat. */
-    static Decision withReportsEnded(RuleContext context, SeatCommand command, Decision decision) {
-        boolean isAtSeat = command instanceof SeatCommand.CheckIn
-                || command instanceof SeatCommand.SitDown
-                || command instanceof SeatCommand.Move
+    static Decision withReportsEnded(RuleContext context, LibraryCommand command, Decision decision) {
+        boolean isAtSeat = command instanceof LibraryCommand.CheckIn
+                || command instanceof LibraryCommand.SitDown
+                || command instanceof LibraryCommand.Move
                 || command instanceof PresenceCommand.Arrive;
         if (!isAtSeat || !context.has(Behaviour.SEAT_REPORTS)) {
             return decision;
@@ -171,43 +174,43 @@ final class SeatProblemRules {
                 .flatMap(event -> event.changed().stream())
                 .filter(changed ->
                         changed.cause() == Cause.CHECKED_IN || changed.before().isEmpty())
-                .filter(changed -> changed.record() instanceof Reservation there
-                        && there.status() == Reservation.Status.CHECKED_IN
-                        && !there.isAway())
+                .filter(changed -> changed.record() instanceof Reservation target
+                        && target.status() == Reservation.Status.CHECKED_IN
+                        && !target.isAway())
                 .map(changed -> context.seatOf((Reservation) changed.record()))
                 .filter(seat -> seat.details().report().isPresent())
                 .distinct()
-                .map(SeatProblemRules::ended)
+                .map(SeatProblemRules::reportEndedEvent)
                 .toList());
     }
 
-    private Decision relocated(RuleContext context, Reservation from) {
-        var request = SeatRequest.insteadOf(BookingPath.RELOCATE, from, context.rest(from.slot()));
+    private Decision relocate(RuleContext context, Reservation from) {
+        var request = SeatRequest.replacing(BookingPath.RELOCATE, from, context.remainder(from.slot()));
         Predicate<Seat> isFree =
-                seat -> Eligibility.refused(context, seat, request).isEmpty();
-        var done = new DoneSoFar();
+                seat -> Eligibility.checkAll(context, seat, request).isEmpty();
+        var partial = new PartialDecision();
         if (context.has(Behaviour.SEAT_REPORTS)) {
-            done.reported(from.seat());
+            partial.reported(from.seat());
         }
         Optional<Seat> other = context.has(Behaviour.ONE_SEAT_CHOOSER)
                 ? SeatChooser.replacement(context, from, isFree)
                 : replacementAtLevelThree(context, context.seatOf(from), isFree);
-        return other.map(
-                        seat -> changes.there(context, from, ReservationRules.reservation(context, seat.id(), request)))
-                .map(there -> changes.moved(context, from, there, done))
+        return other.map(seat ->
+                        changes.atNewSeat(context, from, ReservationRules.newReservation(context, seat.id(), request)))
+                .map(target -> changes.completeMove(context, from, target, partial))
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
     }
 
     private static Optional<Seat> replacementAtLevelThree(RuleContext context, Seat own, Predicate<Seat> isFree) {
-        return ClosingRules.alike(context.state(), own).stream()
-                .sorted(Comparator.comparing((Seat seat) -> !own.offersAsMuchAs(seat))
-                        .thenComparingLong(seat -> distance(own, seat)))
+        return SeatChangeRules.equivalentSeats(context.state(), own).stream()
+                .sorted(Comparator.comparing((Seat seat) -> !own.canReplace(seat))
+                        .thenComparingLong(seat -> squaredDistance(own, seat)))
                 .filter(seat -> isFree.test(seat) && !wasReported(context, seat))
                 .findFirst();
     }
 
     /** Returns the squared distance on the floor plan. Seats without a position come last. */
-    private static long distance(Seat one, Seat other) {
+    private static long squaredDistance(Seat one, Seat other) {
         return one.details()
                 .position()
                 .flatMap(from ->
@@ -224,7 +227,7 @@ final class SeatProblemRules {
                 .state()
                 .schedule(seat.id())
                 .orElseThrow()
-                .after(context.now().minus(AVOIDED), Integer.MAX_VALUE)
+                .endingAfter(context.now().minus(OCCUPIED_DURATION), Integer.MAX_VALUE)
                 .stream()
                 .anyMatch(each -> each.details().problem().isPresent());
     }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.state.SeatIndex;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -25,7 +25,7 @@ final class SeatSearch {
     private static final double COST_PER_PERSON = 1e9;
 
     private final RuleContext context;
-    private final SeatWish wish;
+    private final SeatCriteria criteria;
     private final SeatIndex index;
     private final Optional<Seat> near;
     private final BitSet candidates;
@@ -34,33 +34,34 @@ final class SeatSearch {
     /** The other candidates in the area of the last result. */
     private BitSet skipped = new BitSet();
 
-    /** @param sparesAccessible true to skip accessible desks, unless the preference asks for them */
+    /** @param skipsAccessible true to skip accessible desks, unless the preference asks for them */
     SeatSearch(
             RuleContext context,
-            SeatWish wish,
+            SeatCriteria criteria,
             SeatPreference preference,
-            boolean sparesAccessible,
+            boolean skipsAccessible,
             Predicate<Seat> isUsable) {
         this.context = context;
         // Users can pick a reported seat by hand.
         this.isUsable = preference.seat().isPresent()
                 ? isUsable
-                : isUsable.and(seat -> !seat.isReported(context.rest(wish.slot())));
-        this.wish = wish;
+                : isUsable.and(seat -> !seat.isReported(context.remainder(criteria.slot())));
+        this.criteria = criteria;
         this.index = context.state().seatIndex();
         this.near = preference.near().flatMap(context.state()::seat);
-        this.candidates =
-                index.possiblyFree(Preferences.seats(context.state(), wish, preference), context.rest(wish.slot()));
+        this.candidates = index.possiblyFree(
+                SeatPreferences.matchingSeats(context.state(), criteria, preference),
+                context.remainder(criteria.slot()));
         String accessible = SeatFeature.ACCESSIBLE.field();
-        if (sparesAccessible
+        if (skipsAccessible
                 && !candidates.isEmpty()
                 && preference.seat().isEmpty()
                 && !preference.features().contains(accessible)) {
-            BitSet spared = index.with(accessible);
-            near.ifPresent(seat -> spared.clear(seat.number()));
+            BitSet accessibleSeats = index.withFeature(accessible);
+            near.ifPresent(seat -> accessibleSeats.clear(seat.number()));
             // Where every desk is accessible, the user can only have meant such a desk.
-            BitSet others = Preferences.seats(context.state(), wish, preference);
-            others.andNot(spared);
+            BitSet others = SeatPreferences.matchingSeats(context.state(), criteria, preference);
+            others.andNot(accessibleSeats);
             if (!others.isEmpty()) {
                 candidates.and(others);
             }
@@ -71,25 +72,25 @@ final class SeatSearch {
      * Returns the best free seats of the next area that has enough adjacent seats, or an empty list. The rules treat an
      * area's seats alike, so an area is revisited only for seats with a different available period.
      */
-    List<Seat> inNextArea(int together) {
-        if (wish.slot().start().isBefore(context.now())) {
+    List<Seat> inNextArea(int adjacentSeats) {
+        if (criteria.slot().start().isBefore(context.now())) {
             index.seats(skipped).filter(this::isFreedLate).forEach(seat -> candidates.set(seat.number()));
             skipped.clear();
         }
         while (!candidates.isEmpty()) {
             Optional<Seat> centre = near.filter(seat -> index.areaOf(seat).intersects(candidates));
             Seat inArea = centre.orElseGet(() -> index.seat(candidates.nextSetBit(0)));
-            Picture.File picture = planOf(inArea);
-            BitSet left = index.areaOf(inArea);
-            left.and(candidates);
-            candidates.andNot(left);
-            for (Iterator<Seat> seats = bestFirst(left, centre, picture); seats.hasNext(); ) {
-                List<Seat> group = group(seats.next(), together, left, picture);
-                if (group.size() == together) {
+            Picture.File picture = planPictureOf(inArea);
+            BitSet remaining = index.areaOf(inArea);
+            remaining.and(candidates);
+            candidates.andNot(remaining);
+            for (Iterator<Seat> seats = bestFirst(remaining, centre, picture); seats.hasNext(); ) {
+                List<Seat> group = collectGroup(seats.next(), adjacentSeats, remaining, picture);
+                if (group.size() == adjacentSeats) {
                     if (group.stream().anyMatch(this::isFreedLate)) {
-                        candidates.or(left); // the rules may refuse the shorter period, but allow the other seats
+                        candidates.or(remaining); // the rules may refuse the shorter period, but allow the other seats
                     } else {
-                        skipped = left;
+                        skipped = remaining;
                     }
                     return group;
                 }
@@ -116,7 +117,7 @@ final class SeatSearch {
         return Stream.generate(heap::remove).limit(all.size()).map(Ranked::seat).iterator();
     }
 
-    private Picture.File planOf(Seat seat) {
+    private Picture.File planPictureOf(Seat seat) {
         return context.state().places().detailsOf(Scope.of(seat)).picture().file();
     }
 
@@ -137,37 +138,39 @@ final class SeatSearch {
         }
     }
 
-    /** Collects up to {@code max} free seats together with the first, and removes those it tries from {@code left}. */
-    private List<Seat> group(Seat first, int max, BitSet left, Picture.File picture) {
+    /**
+     * Collects up to {@code max} free seats together with the first, and removes those it tries from {@code remaining}.
+     */
+    private List<Seat> collectGroup(Seat first, int max, BitSet remaining, Picture.File picture) {
         List<Seat> group = new ArrayList<>();
         var reached = new PriorityQueue<>(List.of(new Ranked(0, first)));
         while (group.size() < max && !reached.isEmpty()) {
             Seat seat = reached.remove().seat();
-            if (left.get(seat.number()) && isFree(seat)) {
+            if (remaining.get(seat.number()) && isFree(seat)) {
                 group.add(seat);
                 if (group.size() < max) {
                     index.neighboursOf(seat)
                             .forEach(next -> reached.add(new Ranked(first.distanceTo(next, picture), next)));
                 }
             }
-            left.clear(seat.number());
+            remaining.clear(seat.number());
         }
         return group;
     }
 
     /** Returns whether the seat was given up after the start of the wanted period. */
     private boolean isFreedLate(Seat seat) {
-        return !context.sinceFree(seat.id(), wish.slot()).equals(wish.slot());
+        return !context.trimToFreeTime(seat.id(), criteria.slot()).equals(criteria.slot());
     }
 
     private boolean isFree(Seat seat) {
-        Slot slot = context.claimed(seat.id(), wish.slot());
+        Slot slot = context.effectiveSlot(seat.id(), criteria.slot());
         return !seat.isClosed(slot)
                 && context.state().overlapping(seat.id(), slot).isEmpty()
                 && context.state()
                         .heldOffers(seat.id(), slot)
-                        .allMatch(entry -> entry.user().equals(wish.user()))
-                && Availability.usedEarly(context.state(), seat, slot, wish.user())
+                        .allMatch(entry -> entry.user().equals(criteria.user()))
+                && AvailabilityChecks.earlyOccupancy(context.state(), seat, slot, criteria.user())
                         .isEmpty()
                 && isUsable.test(seat);
     }

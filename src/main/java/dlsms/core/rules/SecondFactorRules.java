@@ -1,13 +1,13 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SecondFactor;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.SecondFactor;
+import dlsms.core.model.User;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.value.UserId;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,7 +17,7 @@ final class SecondFactorRules {
     private SecondFactorRules() {}
 
     static Decision add(RuleContext context, CredentialCommand.AddSecondFactor command) {
-        return ofOwnAccount(context, command, user -> {
+        return withOwnAccount(context, command, user -> {
             if (user.passwordHash().isEmpty()) {
                 return Decision.of(Refusal.NO_LOCAL_PASSWORD.rejected());
             }
@@ -25,13 +25,16 @@ final class SecondFactorRules {
                 return Decision.of(Refusal.SECOND_FACTOR_EXISTS.rejected());
             }
             var factor = SecondFactor.usedAt(command.seed(), command.step());
-            return UserRules.changed(
-                    context, user.id(), Cause.SECOND_FACTOR_ADDED, before -> context.signedOut(with(before, factor)));
+            return UserRules.updateUser(
+                    context,
+                    user.id(),
+                    Cause.SECOND_FACTOR_ADDED,
+                    before -> context.signedOut(withFactor(before, factor)));
         });
     }
 
     static Decision use(RuleContext context, CredentialCommand.UseSecondFactor command) {
-        return ofOwnAccount(
+        return withOwnAccount(
                 context,
                 command,
                 user -> user.security()
@@ -43,38 +46,38 @@ final class SecondFactorRules {
 
     private static Decision use(RuleContext context, User user, SecondFactor factor, long step) {
         if (context.now().isBefore(factor.lockedUntil())) {
-            return Decision.of(Refusal.SECOND_FACTOR_LOCKED.rejected().from(factor.lockedUntil()));
+            return Decision.of(Refusal.SECOND_FACTOR_LOCKED.rejected().retryableFrom(factor.lockedUntil()));
         }
         return step > factor.lastStep()
-                ? UserRules.changed(
+                ? UserRules.updateUser(
                         context,
                         user.id(),
                         Cause.SECOND_FACTOR_USED,
-                        before -> with(before, SecondFactor.usedAt(factor.seed(), step)))
+                        before -> withFactor(before, SecondFactor.usedAt(factor.seed(), step)))
                 : Decision.of(
                         Refusal.SECOND_FACTOR_WRONG.rejected(),
-                        SeatEvent.Changed.updated(
-                                Cause.SECOND_FACTOR_FAILED, user, with(user, factor.failedAt(context.now()))));
+                        LibraryEvent.Changed.updated(
+                                Cause.SECOND_FACTOR_FAILED, user, withFactor(user, factor.failedAt(context.now()))));
     }
 
     /** Removes a second factor. Administrators can set passwords, so they must not be able to remove it as well. */
     static Decision remove(RuleContext context, UserId id) {
         if (!context.actor().user().equals(id)
-                && (!context.actor().operates() || CredentialRules.isByAdministrator(context))) {
+                && (!context.actor().mayOperate() || CredentialRules.isByAdministrator(context))) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         return context.state()
                 .user(id)
                 .filter(user -> user.security().secondFactor().isEmpty())
-                .map(same -> Decision.of(new Outcome.Changed(same.withoutHash())))
-                .orElseGet(() -> UserRules.changed(
+                .map(same -> Decision.of(new Outcome.Changed(same.withoutSecrets())))
+                .orElseGet(() -> UserRules.updateUser(
                         context,
                         id,
                         Cause.SECOND_FACTOR_REMOVED,
                         user -> context.signedOut(user.with(user.security().withSecondFactor(Optional.empty())))));
     }
 
-    private static Decision ofOwnAccount(
+    private static Decision withOwnAccount(
             RuleContext context, CredentialCommand command, Function<User, Decision> decide) {
         return context.state()
                 .user(command.user())
@@ -83,7 +86,7 @@ final class SecondFactorRules {
                 .orElseGet(() -> Decision.of(Refusal.NOT_ALLOWED.rejected()));
     }
 
-    private static User with(User user, SecondFactor factor) {
+    private static User withFactor(User user, SecondFactor factor) {
         return user.with(user.security().withSecondFactor(Optional.of(factor)));
     }
 }

@@ -1,29 +1,29 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Hours;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DailyDrawRecord;
-import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.state.SeatIndex;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.Offer;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -48,10 +48,11 @@ final class SpanOffers {
     private final RuleContext context;
     private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // spans all freed time of each seat
     private final SortedMap<SeatId, Slot> freedAccessible = new TreeMap<>(); // offered after the other seats
-    private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // who gave up the seat or its offer
-    private final SortedSet<WaitlistId> beginning = new TreeSet<>(); // entries that are new or eligible again
-    private final SortedMap<Scope, SortedMap<Slot, Boolean>> open = new TreeMap<>(); // whether an area is open
-    private final SortedMap<Scope, SortedMap<Slot, Boolean>> wanted = new TreeMap<>(); // whether anybody waits
+    private final SortedMap<SeatId, SortedSet<UserId>> previousHolders =
+            new TreeMap<>(); // who gave up the seat or its offer
+    private final SortedSet<WaitlistId> entriesToCheck = new TreeSet<>(); // entries that are new or eligible again
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> openCache = new TreeMap<>(); // whether an area is open
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> demandCache = new TreeMap<>(); // whether anybody waits
 
     private SpanOffers(RuleContext context) {
         this.context = context;
@@ -61,56 +62,57 @@ final class SpanOffers {
      * Applies a decision's events to the state, and then the changes that follow from them. Finally notifies waiting
      * users who can no longer get a seat, and those for whom one is now free.
      *
-     * @param happens applies an event to the state
+     * @param eventSink applies an event to the state
      * @return the same outcome, with all events that were applied
      */
-    static Decision apply(SeatState state, Instant now, Decision decided, Consumer<SeatEvent> happens) {
+    static Decision apply(LibraryState state, Instant now, Decision decided, Consumer<LibraryEvent> eventSink) {
         var context = new RuleContext(state, Actor.SYSTEM, now);
-        var waits = HopelessWaits.before(context, decided.events());
+        var waits = UnsatisfiableWaitlistEntries.captureBefore(context, decided.events());
         DisplacedRequests displaced = DisplacedRequests.of(state, now, decided.events());
-        decided.events().forEach(happens);
-        Decision decision = decided.followedBy(displaced.apply(happens))
-                .followedBy(FollowUps.apply(context, decided.events(), happens));
-        List<SeatEvent> hopeless = waits.after();
-        hopeless.forEach(happens);
-        List<SeatEvent> reviewed = WaitlistReview.apply(context, decision.events(), happens);
-        if (hopeless.isEmpty() && reviewed.isEmpty() && !state.waitlist().isForSpans()) {
+        decided.events().forEach(eventSink);
+        Decision decision = decided.followedBy(displaced.apply(eventSink))
+                .followedBy(FollowUps.apply(context, decided.events(), eventSink));
+        List<LibraryEvent> unsatisfiable = waits.eventsAfter();
+        unsatisfiable.forEach(eventSink);
+        List<LibraryEvent> reviewed = WaitlistReview.apply(context, decision.events(), eventSink);
+        if (unsatisfiable.isEmpty() && reviewed.isEmpty() && !state.waitlist().hasSpanEntries()) {
             return decision;
         }
-        List<SeatEvent> all = new ArrayList<>(decision.events());
-        all.addAll(hopeless);
+        List<LibraryEvent> all = new ArrayList<>(decision.events());
+        all.addAll(unsatisfiable);
         all.addAll(reviewed);
         var offers = new SpanOffers(context);
-        List<SeatEvent> told = offers.tellAll(
-                Stream.concat(decision.events().stream(), reviewed.stream()).toList(), happens);
-        all.addAll(told);
+        List<LibraryEvent> notified = offers.notifyWaiters(
+                Stream.concat(decision.events().stream(), reviewed.stream()).toList(), eventSink);
+        all.addAll(notified);
         // A new offer can hold time that an earlier one needs for a move. This is done once, so that it always ends.
-        List<SeatEvent> withdrawn = WaitlistReview.apply(context, told, happens);
+        List<LibraryEvent> withdrawn = WaitlistReview.apply(context, notified, eventSink);
         if (!withdrawn.isEmpty()) {
             all.addAll(withdrawn);
-            all.addAll(offers.tellAll(withdrawn, happens));
+            all.addAll(offers.notifyWaiters(withdrawn, eventSink));
         }
         return new Decision(decision.outcome(), List.copyOf(all));
     }
 
     /** Makes and applies the offers that follow from these changes. */
-    private List<SeatEvent> tellAll(List<SeatEvent> changes, Consumer<SeatEvent> happens) {
-        changes.forEach(event -> event.changed().ifPresent(this::look));
-        changes.forEach(this::removeTold);
-        reconsiderLeavers();
-        List<SeatEvent> told = new ArrayList<>();
+    private List<LibraryEvent> notifyWaiters(List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
+        changes.forEach(event -> event.changed().ifPresent(this::collect));
+        changes.forEach(this::removeNotified);
+        recheckPreviousHolders();
+        List<LibraryEvent> notified = new ArrayList<>();
         for (var next = next(); next.isPresent(); next = next()) {
-            happens.accept(next.get());
-            told.add(next.get());
+            eventSink.accept(next.get());
+            notified.add(next.get());
         }
-        return told;
+        return notified;
     }
 
-    private void look(SeatEvent.Changed changed) {
+    private void collect(LibraryEvent.Changed changed) {
         switch (changed.record()) {
-            case Reservation gone when changed.after().isEmpty() -> look(gone, gone.with(Reservation.Status.CANCELLED));
+            case Reservation removed
+            when changed.after().isEmpty() -> collect(removed, removed.with(Reservation.Status.CANCELLED));
             case Reservation after ->
-                changed.before().map(Reservation.class::cast).ifPresent(before -> look(before, after));
+                changed.before().map(Reservation.class::cast).ifPresent(before -> collect(before, after));
             case Seat seat -> {
                 if (!changed.before().equals(changed.after())) {
                     addFreed(seat.id(), new Slot(context.now(), Instant.MAX));
@@ -118,23 +120,23 @@ final class SpanOffers {
             }
             // The search for a seat has just failed, so there is nothing to offer.
             case WaitlistEntry added
-            when changed.before().isEmpty() && added.needs().isPresent() && !hasBegun(added) -> {}
+            when changed.before().isEmpty() && added.requirements().isPresent() && !hasBegun(added) -> {}
             case WaitlistEntry extended when changed.cause() == Cause.OFFER_EXTENDED -> {}
             case WaitlistEntry entry ->
-                look(
+                collect(
                         changed.before().map(WaitlistEntry.class::cast),
                         changed.after().map(WaitlistEntry.class::cast));
-            case User after -> changed.before().map(User.class::cast).ifPresent(before -> look(before, after));
+            case User after -> changed.before().map(User.class::cast).ifPresent(before -> collect(before, after));
             case OpeningHours hours ->
-                placeChanged(
+                onPlaceChanged(
                         hours,
                         changedTimes(
                                 changed.before().map(OpeningHours.class::cast),
                                 changed.after().map(OpeningHours.class::cast),
                                 context.now()));
-            case BookingRules rules -> placeChanged(rules, new Slot(context.now(), Instant.MAX));
+            case BookingRules rules -> onPlaceChanged(rules, new Slot(context.now(), Instant.MAX));
             case PlaceDetails details -> {}
-            case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> {}
+            case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> {}
         }
     }
 
@@ -144,8 +146,8 @@ final class SpanOffers {
                 && entry.desired().filter(context.now()::isAfter).isPresent();
     }
 
-    private void placeChanged(PlaceRecord set, Slot when) {
-        context.state().seats().stream().filter(set.scope()::has).forEach(seat -> addFreed(seat.id(), when));
+    private void onPlaceChanged(PlaceRecord set, Slot period) {
+        context.state().seats().stream().filter(set.scope()::contains).forEach(seat -> addFreed(seat.id(), period));
     }
 
     /**
@@ -171,7 +173,7 @@ final class SpanOffers {
                         days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
-    private void look(Reservation before, Reservation after) {
+    private void collect(Reservation before, Reservation after) {
         boolean shorter = after.slot().end().isBefore(before.slot().end());
         if (before.status().isOpen() && (shorter || !after.status().isOpen())) {
             // Even if the reservation is over, the rest of a requested period that has already begun may be free now.
@@ -181,83 +183,84 @@ final class SpanOffers {
             if (context.has(Behaviour.EARLY_CHECK_IN_OCCUPIES)) {
                 before.earlyUse().ifPresent(early -> addFreed(before.seat(), early));
             }
-            leaving.computeIfAbsent(before.seat(), key -> new TreeSet<>()).add(before.user());
+            previousHolders
+                    .computeIfAbsent(before.seat(), key -> new TreeSet<>())
+                    .add(before.user());
         }
     }
 
     /** Stops treating a seat as freed if the decision has already notified a user of it without an offer. */
-    private void removeTold(SeatEvent event) {
-        if (event instanceof SeatEvent.WaiterNotified told
-                && told.entry().offer().isEmpty()) {
-            freedLike(told.seat()).remove(told.seat());
+    private void removeNotified(LibraryEvent event) {
+        if (event instanceof LibraryEvent.WaiterNotified notified
+                && notified.entry().offer().isEmpty()) {
+            freedMapFor(notified.seat()).remove(notified.seat());
         }
     }
 
-    private void look(Optional<WaitlistEntry> before, Optional<WaitlistEntry> after) {
+    private void collect(Optional<WaitlistEntry> before, Optional<WaitlistEntry> after) {
         Optional<Offer> offer = after.flatMap(WaitlistEntry::offer);
         before.ifPresent(entry -> entry.offer()
                 .filter(over -> !offer.equals(Optional.of(over)))
                 .ifPresent(over -> {
                     addFreed(over.seat(), over.slot());
-                    leaving.computeIfAbsent(over.seat(), key -> new TreeSet<>()).add(entry.user());
+                    previousHolders
+                            .computeIfAbsent(over.seat(), key -> new TreeSet<>())
+                            .add(entry.user());
                 }));
-        after.filter(entry -> entry.notified().isEmpty()).map(WaitlistEntry::id).ifPresent(beginning::add);
+        after.filter(entry -> entry.notified().isEmpty()).map(WaitlistEntry::id).ifPresent(entriesToCheck::add);
     }
 
     /**
      * Reconsiders a user's waitlist entries after an unblock or a lifted suspension, because a seat may already be
      * free.
      */
-    private void look(User before, User after) {
-        boolean isLiftedLocally = before.standing().history().localPenalties().stream()
-                .anyMatch(each -> each.suspension(context.now()).isPresent()
-                        && after.standing()
-                                .penalties(each.place())
-                                .pausedUntil()
-                                .isEmpty());
+    private void collect(User before, User after) {
+        boolean isLiftedLocally = before.details().history().localPenalties().stream()
+                .anyMatch(each -> each.activeSuspensionEnd(context.now()).isPresent()
+                        && after.details().penalties(each.place()).pausedUntil().isEmpty());
         if (isLiftedLocally
                 || !UserRules.mayReserve(before, context.now()) && UserRules.mayReserve(after, context.now())) {
-            context.state().waitlistOf(after.id()).forEach(entry -> beginning.add(entry.id()));
+            context.state().waitlistOf(after.id()).forEach(entry -> entriesToCheck.add(entry.id()));
         }
     }
 
     /** Reconsiders the entries of users whose reservation or offer has ended, because they may now take a free seat. */
-    private void reconsiderLeavers() {
+    private void recheckPreviousHolders() {
         if (context.has(Behaviour.WAITLIST_REVIEW)) {
-            leaving.values().stream()
+            previousHolders.values().stream()
                     .flatMap(SortedSet::stream)
                     .flatMap(user -> context.state().waitlistOf(user).stream())
-                    .forEach(entry -> beginning.add(entry.id()));
+                    .forEach(entry -> entriesToCheck.add(entry.id()));
         }
     }
 
     private void addFreed(SeatId seat, Slot slot) {
         if (slot.end().isAfter(context.now())) {
-            freedLike(seat).merge(seat, slot, Slot::around);
+            freedMapFor(seat).merge(seat, slot, Slot::union);
         }
     }
 
-    private SortedMap<SeatId, Slot> freedLike(SeatId seat) {
-        return isSpared(context.state().seat(seat).orElseThrow()) ? freedAccessible : freed;
+    private SortedMap<SeatId, Slot> freedMapFor(SeatId seat) {
+        return isOfferedLast(context.state().seat(seat).orElseThrow()) ? freedAccessible : freed;
     }
 
-    private boolean isSpared(Seat seat) {
+    private boolean isOfferedLast(Seat seat) {
         return seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST);
     }
 
     /** Returns the next notification. Apply it to the state before calling this again. */
-    private Optional<SeatEvent.WaiterNotified> next() {
+    private Optional<LibraryEvent.WaiterNotified> next() {
         return nextOffer(freed).or(() -> nextOffer(freedAccessible)).or(this::nextForNewEntry);
     }
 
-    private Optional<SeatEvent.WaiterNotified> nextOffer(SortedMap<SeatId, Slot> seats) {
+    private Optional<LibraryEvent.WaiterNotified> nextOffer(SortedMap<SeatId, Slot> seats) {
         while (!seats.isEmpty()) {
             SeatId id = seats.firstKey();
-            Slot when = seats.get(id);
+            Slot period = seats.get(id);
             var next = context.state()
                     .seat(id)
-                    .filter(seat -> isWanted(seat, when))
-                    .flatMap(seat -> tellOldest(seat, when));
+                    .filter(seat -> hasWaiters(seat, period))
+                    .flatMap(seat -> notifyOldest(seat, period));
             if (!isOffer(next)) {
                 seats.remove(id);
             }
@@ -268,18 +271,18 @@ final class SpanOffers {
         return Optional.empty();
     }
 
-    private Optional<SeatEvent.WaiterNotified> nextForNewEntry() {
-        while (!beginning.isEmpty()) {
-            WaitlistId id = beginning.first();
+    private Optional<LibraryEvent.WaiterNotified> nextForNewEntry() {
+        while (!entriesToCheck.isEmpty()) {
+            WaitlistId id = entriesToCheck.first();
             var next = context.state()
                     .waitlistEntry(id)
                     .filter(entry -> entry.notified().isEmpty())
                     .flatMap(entry -> entry.span()
                             .flatMap(span -> firstFree(entry, span)
                                     .flatMap(seat ->
-                                            tellOldest(seat, span)))); // an older entry that also fits comes first
+                                            notifyOldest(seat, span)))); // an older entry that also fits comes first
             if (!isOffer(next)) {
-                beginning.remove(id);
+                entriesToCheck.remove(id);
             }
             if (next.isPresent()) {
                 return next;
@@ -292,62 +295,64 @@ final class SpanOffers {
      * Returns whether anybody waits for this seat, or for any seat of its area or branch while the area is open. The
      * second result is cached per area, because staff may close thousands of seats at once.
      */
-    private boolean isWanted(Seat seat, Slot when) {
-        return context.state().waitlist().isForSeat(seat.id())
-                || wanted.computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
+    private boolean hasWaiters(Seat seat, Slot period) {
+        return context.state().waitlist().hasEntriesForSeat(seat.id())
+                || demandCache
+                        .computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
                         .computeIfAbsent(
-                                when,
+                                period,
                                 then -> context.state()
                                         .waitlist()
-                                        .isForArea(Scope.of(seat), then, span -> isOpen(seat, context.rest(span))));
+                                        .hasEntriesForArea(
+                                                Scope.of(seat), then, span -> isOpen(seat, context.remainder(span))));
     }
 
     /**
      * Returns whether the user got an offer. An offer covers only its own slot, so other times can still be offered.
      */
-    private static boolean isOffer(Optional<SeatEvent.WaiterNotified> told) {
-        return told.filter(event -> event.entry().offer().isPresent()).isPresent();
+    private static boolean isOffer(Optional<LibraryEvent.WaiterNotified> notified) {
+        return notified.filter(event -> event.entry().offer().isPresent()).isPresent();
     }
 
     /**
      * Notifies the oldest matching entry. For an accessible desk, those who ask for one come first. Users who have just
      * given up the seat or its offer come last.
      */
-    private Optional<SeatEvent.WaiterNotified> tellOldest(Seat seat, Slot when) {
-        SortedSet<UserId> last = leaving.getOrDefault(seat.id(), new TreeSet<>());
+    private Optional<LibraryEvent.WaiterNotified> notifyOldest(Seat seat, Slot period) {
+        SortedSet<UserId> last = previousHolders.getOrDefault(seat.id(), new TreeSet<>());
         return context.state()
                 .waitlist()
                 .oldestForSpan(
                         seat,
-                        when,
+                        period,
                         span -> isFree(seat, span),
                         List.of(
-                                entry -> isSpared(seat)
-                                        && SeatChooser.asksForAccessible(entry)
+                                entry -> isOfferedLast(seat)
+                                        && SeatChooser.requestsAccessible(entry)
                                         && !last.contains(entry.user())
-                                        && mayHave(context, seat, entry),
-                                entry -> !last.contains(entry.user()) && mayHave(context, seat, entry),
-                                entry -> last.contains(entry.user()) && mayHave(context, seat, entry)))
+                                        && isEligible(context, seat, entry),
+                                entry -> !last.contains(entry.user()) && isEligible(context, seat, entry),
+                                entry -> last.contains(entry.user()) && isEligible(context, seat, entry)))
                 .map(entry -> {
                     Slot span = entry.span().orElseThrow();
-                    Seat offered = isSpared(seat)
+                    Seat offered = isOfferedLast(seat)
                             ? firstFree(entry, span)
                                     .filter(other -> !other.isAccessible())
                                     .orElse(seat)
                             : seat;
-                    return OfferRules.tell(context, offered, context.rest(span), entry);
+                    return OfferRules.notifyWaiter(context, offered, context.remainder(span), entry);
                 });
     }
 
     /** Returns the seat that the entry names, or all seats of its area or branch. */
-    static Stream<Seat> seats(SeatState state, WaitlistEntry entry) {
-        return state.seatIndex().seats(numbers(state, entry));
+    static Stream<Seat> seats(LibraryState state, WaitlistEntry entry) {
+        return state.seatIndex().seats(seatNumbers(state, entry));
     }
 
     /** Returns the numbers of the entry's {@link #seats}. */
-    static BitSet numbers(SeatState state, WaitlistEntry entry) {
+    static BitSet seatNumbers(LibraryState state, WaitlistEntry entry) {
         return entry.seat()
-                .map(SeatIndex::only)
+                .map(SeatIndex::singleton)
                 .orElseGet(() -> state.seatIndex().in(new Scope(entry.branch(), entry.area())));
     }
 
@@ -355,43 +360,44 @@ final class SpanOffers {
     private Optional<Seat> firstFree(WaitlistEntry entry, Slot span) {
         if (context.has(Behaviour.ONE_SEAT_CHOOSER)) {
             return span.end().isAfter(context.now())
-                    ? SeatChooser.forWaiting(
+                    ? SeatChooser.forWaitlistEntry(
                             context,
                             entry,
-                            context.rest(span),
-                            seat -> isFree(seat, span) && mayHave(context, seat, entry))
+                            context.remainder(span),
+                            seat -> isFree(seat, span) && isEligible(context, seat, entry))
                     : Optional.empty();
         }
         SeatIndex index = context.state().seatIndex();
-        return index.seats(index.possiblyFree(numbers(context.state(), entry), context.rest(span)))
-                .filter(seat -> isFree(seat, span) && mayHave(context, seat, entry))
+        return index.seats(index.possiblyFree(seatNumbers(context.state(), entry), context.remainder(span)))
+                .filter(seat -> isFree(seat, span) && isEligible(context, seat, entry))
                 .findFirst();
     }
 
     /** Returns whether the seat is open, unreserved and not offered for the rest of the period. */
     private boolean isFree(Seat seat, Slot span) {
-        Slot rest = context.rest(span);
-        return rest.end().isAfter(rest.start())
-                && isOpen(seat, rest) // cheapest check first: staff may close thousands of seats
-                && !seat.isClosed(rest)
-                && context.state().overlapping(seat.id(), rest).isEmpty()
+        Slot remainder = context.remainder(span);
+        return remainder.end().isAfter(remainder.start())
+                && isOpen(seat, remainder) // cheapest check first: staff may close thousands of seats
+                && !seat.isClosed(remainder)
+                && context.state().overlapping(seat.id(), remainder).isEmpty()
                 && context.state().offersOf(seat.id()).stream()
                         .flatMap(entry -> entry.offer().stream())
-                        .noneMatch(offer -> offer.slot().overlaps(rest));
+                        .noneMatch(offer -> offer.slot().overlaps(remainder));
     }
 
     private boolean isOpen(Seat seat, Slot slot) {
-        return open.computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
+        return openCache
+                .computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
                 .computeIfAbsent(slot, then -> context.calendar(seat).isOpen(then.start(), then.end()));
     }
 
     /** Returns whether the rules and the user's limits allow the seat for the rest of the entry's period. */
-    static boolean mayHave(RuleContext context, Seat seat, WaitlistEntry entry) {
-        Slot rest = context.rest(entry.span().orElseThrow());
-        var request = new SeatRequest(BookingPath.WAIT, entry.user(), rest);
+    static boolean isEligible(RuleContext context, Seat seat, WaitlistEntry entry) {
+        Slot remainder = context.remainder(entry.span().orElseThrow());
+        var request = new SeatRequest(BookingPath.WAIT, entry.user(), remainder);
         return entry.accepts(seat)
-                && Eligibility.refusedByRules(context.by(entry.user()), seat, request)
+                && Eligibility.checkRules(context.asUser(entry.user()), seat, request)
                         .isEmpty()
-                && OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar());
+                && OfferChecks.canTake(context, seat, entry, remainder, new PartialDecision());
     }
 }

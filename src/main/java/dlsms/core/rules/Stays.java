@@ -1,11 +1,11 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.ImportSource;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Stay;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Stay;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,25 +15,25 @@ final class Stays {
     private Stays() {}
 
     /** Marks a reservation as replaced by another one that continues the stay. */
-    static Reservation continued(RuleContext context, Reservation old) {
+    static Reservation markContinued(RuleContext context, Reservation old) {
         Stay stay = old.details().stay();
-        return with(context, old, new Stay(stay.start(), stay.givenBack(), Optional.empty(), true));
+        return withStay(context, old, new Stay(stay.start(), stay.relinquishedAt(), Optional.empty(), true));
     }
 
     /** Returns {@code next} as the continuation of {@code old}, with its guests, approval and proof of presence. */
-    static Reservation continuing(RuleContext context, Reservation old, Reservation next) {
+    static Reservation asContinuation(RuleContext context, Reservation old, Reservation next) {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
         // The user of an imported reservation may not know this system yet, unless they make the change themselves.
-        boolean staysExempt = old.details().source().isPresent()
+        boolean remainsExempt = old.details().source().isPresent()
                 && old.details().noCheckIn()
                 && !context.actor().user().equals(old.user());
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
-        return with(
+        return withStay(
                 context,
                 next.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutExcuse())
-                        .withSource(staysExempt ? Optional.of(ImportSource.MOVED) : Optional.empty())
-                        .withNoCheckIn(staysExempt || next.details().noCheckIn())
-                        .withInterrupted(staysInterrupted(context, old, next.slot()))),
+                        .withSource(remainsExempt ? Optional.of(ImportSource.MOVED) : Optional.empty())
+                        .withNoCheckIn(remainsExempt || next.details().noCheckIn())
+                        .withInterrupted(remainsInterrupted(context, old, next.slot()))),
                 new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
     }
 
@@ -41,21 +41,21 @@ final class Stays {
      * Returns whether an interrupted stay remains interrupted when it continues in {@code slot}. A different start
      * clears the flag.
      */
-    static boolean staysInterrupted(RuleContext context, Reservation old, Slot slot) {
+    static boolean remainsInterrupted(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
         return old.details().interrupted()
-                && !wasGivenBackUnusable(context, old)
+                && !wasRelinquishedAsUnusable(context, old)
                 && !slot.start().isBefore(start)
-                && !slot.start().isAfter(context.fromNow(start));
+                && !slot.start().isAfter(context.notBeforeNow(start));
     }
 
     /**
      * Returns whether the request continues an interrupted stay, which doesn't count towards the number of
      * reservations.
      */
-    static boolean isInterrupted(RuledRequest asked) {
-        Optional<Reservation> old = asked.request().instead();
-        return old.isPresent() && staysInterrupted(asked.context(), old.get(), asked.slot());
+    static boolean isInterrupted(BookingAttempt attempt) {
+        Optional<Reservation> old = attempt.request().replaced();
+        return old.isPresent() && remainsInterrupted(attempt.context(), old.get(), attempt.slot());
     }
 
     /** Returns whether the stay was interrupted, so that missing, leaving or cancelling it has no penalty. */
@@ -67,64 +67,64 @@ final class Stays {
      * Records a cancellation or check-out. It can be undone only if the reservation's own user made it. Giving back a
      * seat that the user has reported interrupts the stay, unless more than half of it is over.
      */
-    static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
+    static Reservation markRelinquished(RuleContext context, Reservation before, Reservation ended) {
         Optional<Instant> until = context.actor().user().equals(before.user())
                 ? Optional.of(before.slot().end())
                 : Optional.empty();
         Slot stay = before.staySlot();
         boolean isUnusable = before.details().problem().isPresent()
                 && context.has(Behaviour.SEAT_REPORTS)
-                && 2 * context.rest(stay).micros() >= stay.micros();
-        return with(
+                && 2 * context.remainder(stay).lengthMicros() >= stay.lengthMicros();
+        return withStay(
                 context,
-                isUnusable ? over.with(over.details().withInterrupted(true)) : over,
+                isUnusable ? ended.with(ended.details().withInterrupted(true)) : ended,
                 new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
     }
 
     /** Marks a stay as interrupted if staff move it after its user reported the seat. The user may have left. */
-    static Reservation movedAfterReport(RuleContext context, Reservation from, Reservation there) {
+    static Reservation movedAfterReport(RuleContext context, Reservation from, Reservation target) {
         boolean isInterrupted = context.has(Behaviour.SEAT_REPORTS)
                 && !context.actor().user().equals(from.user())
                 && from.details()
                         .problem()
                         .filter(problem -> problem.time().isBefore(context.now()))
                         .isPresent();
-        return isInterrupted ? there.with(there.details().withInterrupted(true)) : there;
+        return isInterrupted ? target.with(target.details().withInterrupted(true)) : target;
     }
 
     /** Notes when somebody was last known to arrive, so that older gate reports can be told from newer ones. */
-    static Reservation arrivedAt(RuleContext context, Reservation there, Instant time) {
+    static Reservation withArrival(RuleContext context, Reservation target, Instant time) {
         return context.has(Behaviour.UNORDERED_PASSAGES)
-                ? with(context, there, there.details().stay().withLastArrival(time))
-                : there;
+                ? withStay(context, target, target.details().stay().withLastArrival(time))
+                : target;
     }
 
     /** Keeps the planned end of a seat that is released after a break, because a gate may yet report the return. */
-    static Reservation released(RuleContext context, Reservation away, Reservation over) {
+    static Reservation markReleased(RuleContext context, Reservation away, Reservation ended) {
         return context.has(Behaviour.UNORDERED_PASSAGES)
-                ? with(
+                ? withStay(
                         context,
-                        over,
-                        over.details()
+                        ended,
+                        ended.details()
                                 .stay()
                                 .withReleasedUntil(Optional.of(away.slot().end())))
-                : over;
+                : ended;
     }
 
     /** Returns a reservation after an undo. Its user's own report no longer interrupts it. */
-    static Reservation undone(RuleContext context, Reservation old) {
-        return continued(
+    static Reservation markUndone(RuleContext context, Reservation old) {
+        return markContinued(
                 context,
-                wasGivenBackUnusable(context, old) ? old.with(old.details().withInterrupted(false)) : old);
+                wasRelinquishedAsUnusable(context, old) ? old.with(old.details().withInterrupted(false)) : old);
     }
 
-    private static boolean wasGivenBackUnusable(RuleContext context, Reservation old) {
+    private static boolean wasRelinquishedAsUnusable(RuleContext context, Reservation old) {
         return old.details().problem().isPresent()
-                && old.details().stay().givenBack().isPresent()
+                && old.details().stay().relinquishedAt().isPresent()
                 && context.has(Behaviour.SEAT_REPORTS);
     }
 
-    private static Reservation with(RuleContext context, Reservation reservation, Stay stay) {
+    private static Reservation withStay(RuleContext context, Reservation reservation, Stay stay) {
         return context.has(Behaviour.LINKED_STAYS)
                 ? reservation.with(reservation.details().with(stay))
                 : reservation;

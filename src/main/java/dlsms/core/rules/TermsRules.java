@@ -1,23 +1,23 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountAccess;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.TermsOfUse;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.LendingCommand;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.User;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LendingCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.UserId;
 
 /** Sets and accepts the terms of use, and lists the commands that need them. */
 final class TermsRules {
@@ -37,7 +37,7 @@ final class TermsRules {
                 command.text(),
                 command.url(),
                 keepsTranslations ? before.storedTranslations() : TermsOfUse.stored(command.translations()));
-        return PlaceRules.change(context, Cause.TERMS_SET, after.change(), Scope.ALL);
+        return PlaceRules.change(context, Cause.TERMS_SET, after.toChange(), Scope.ALL);
     }
 
     static Decision accept(RuleContext context, int version, String language) {
@@ -52,37 +52,43 @@ final class TermsRules {
         }
         User user = context.state().user(id).orElseThrow();
         if (terms.isAcceptedBy(user)) {
-            return Decision.of(new Outcome.Changed(user.withoutHash()));
+            return Decision.of(new Outcome.Changed(user.withoutSecrets()));
         }
         AccountAccess access =
-                user.standing().access().with(new TermsOfUse.Acceptance(version, context.now(), language));
-        return UserRules.changed(
+                user.details().access().with(new TermsOfUse.Acceptance(version, context.now(), language));
+        return UserRules.updateUser(
                 context,
                 id,
                 Cause.TERMS_ACCEPTED,
-                before -> before.with(before.standing().with(access)));
+                before -> before.with(before.details().with(access)));
     }
 
     /** Returns whether the actor asks for something new for themselves with this command. */
-    static boolean areNeededFor(SeatCommand command, UserId actor) {
+    static boolean requiresAcceptance(LibraryCommand command, UserId actor) {
         return switch (command) {
-            case SeatCommand.Reserve reserve -> reserve.user().equals(actor);
-            case SeatCommand.ReserveSeveral several -> several.user().equals(actor);
-            case SeatCommand.ReserveAny any -> any.wish().user().equals(actor);
-            case SeatCommand.SitDown sitDown -> sitDown.user().equals(actor);
-            case SeatCommand.JoinWaitlist join -> join.user().equals(actor);
-            case DrawCommand.EnterDraw enter -> enter.wish().user().equals(actor);
+            case LibraryCommand.Reserve reserve -> reserve.user().equals(actor);
+            case LibraryCommand.ReserveSeveral several -> several.user().equals(actor);
+            case LibraryCommand.ReserveAny any -> any.criteria().user().equals(actor);
+            case LibraryCommand.SitDown sitDown -> sitDown.user().equals(actor);
+            case LibraryCommand.JoinWaitlist join -> join.user().equals(actor);
+            case DrawCommand.EnterDraw enter -> enter.criteria().user().equals(actor);
             case PartyCommand.AnswerInvitation answer ->
                 answer.accepted() && answer.guest().equals(actor);
             case AllocationCommand.Accept accept -> accept.user().equals(actor);
             case AllocationCommand.Apply _, LoanCommand.ExtendLoan _ -> true;
             // Users can always use, change and give up what they already have.
-            case SeatCommand.OfReservation _, PresenceCommand _, LendingCommand _ -> false;
-            case SeatCommand.LeaveWaitlist _, DrawCommand.LeaveDraw _ -> false;
+            case LibraryCommand.ReservationScoped _, PresenceCommand _, LendingCommand _ -> false;
+            case LibraryCommand.LeaveWaitlist _, DrawCommand.LeaveDraw _ -> false;
             // Offers and draws serve entries that were checked when they were made.
-            case SeatCommand.Tick _, DrawCommand.ServeDraw _ -> false;
-            case SeatCommand.Register _, SeatCommand.OfAccount _, SeatCommand.OwnMessages _, PrivacyCommand _ -> false;
-            case MessagingCommand _, NamesCommand _, SeatCommand.ForStaff _, SeatCommand.ForOperators _ -> false;
+            case LibraryCommand.Tick _, DrawCommand.ServeDraw _ -> false;
+            case LibraryCommand.Register _,
+                    LibraryCommand.AccountScoped _,
+                    LibraryCommand.MessageSettingsCommand _,
+                    PrivacyCommand _ -> false;
+            case MessagingCommand _,
+                    NameRetentionCommand _,
+                    LibraryCommand.StaffOnly _,
+                    LibraryCommand.OperatorsOnly _ -> false;
         };
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Party;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.WaitlistEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,48 +17,50 @@ import java.util.Optional;
 final class TickRules {
 
     private final Policy policy;
-    private final FairDeadlines deadlines;
+    private final DeadlineExtensions deadlines;
 
-    TickRules(Policy policy, FairDeadlines deadlines) {
+    TickRules(Policy policy, DeadlineExtensions deadlines) {
         this.policy = policy;
         this.deadlines = deadlines;
     }
 
     /**
-     * Processes what is due, up to {@link Policy#duePerTickMax}. If more is due, {@code SeatState.nextDue} triggers
+     * Processes what is due, up to {@link Policy#duePerTickMax}. If more is due, {@code LibraryState.nextDue} triggers
      * another tick.
      */
     Decision tick(RuleContext context) {
-        List<SeatEvent> events = new ArrayList<>();
-        var done = new DoneSoFar();
-        List<WaitlistEntry> offers = context.state().waitlist().offersOver(context.now(), policy.duePerTickMax());
-        offers.forEach(told -> events.addAll(expire(context, told, done)));
+        List<LibraryEvent> events = new ArrayList<>();
+        var partial = new PartialDecision();
+        List<WaitlistEntry> offers = context.state().waitlist().expiredOffers(context.now(), policy.duePerTickMax());
+        offers.forEach(entry -> events.addAll(expireOffer(context, entry, partial)));
         context.state()
-                .due(context.now(), policy.duePerTickMax() - offers.size())
-                .forEach(reservation ->
-                        events.addAll(catchUp(context, reservation, done).events()));
+                .dueReservations(context.now(), policy.duePerTickMax() - offers.size())
+                .forEach(reservation -> events.addAll(
+                        applyDueDeadlines(context, reservation, partial).events()));
         context.state()
                 .waitlist()
                 .expired(context.now(), policy.duePerTickMax())
-                .forEach(entry -> events.add(SeatEvent.Changed.removed(Cause.WAIT_EXPIRED, entry)));
-        events.addAll(SeatProblemRules.expired(context, policy.duePerTickMax()));
-        events.addAll(LoanTicks.due(context, policy.duePerTickMax())); // only clusters from level 2 on have loans
+                .forEach(entry -> events.add(LibraryEvent.Changed.removed(Cause.WAIT_EXPIRED, entry)));
+        events.addAll(SeatProblemRules.expireReports(context, policy.duePerTickMax()));
+        events.addAll(
+                LoanTicks.runDueTasks(context, policy.duePerTickMax())); // only clusters from level 2 on have loans
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }
 
-    private List<SeatEvent> expire(RuleContext context, WaitlistEntry told, DoneSoFar done) {
+    private List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry entry, PartialDecision partial) {
         return deadlines
-                .extended(context, told)
-                .map(extended -> List.<SeatEvent>of(SeatEvent.Changed.updated(Cause.OFFER_EXTENDED, told, extended)))
-                .orElseGet(() -> OfferRules.offerOver(context, told, done));
+                .extended(context, entry)
+                .map(extended ->
+                        List.<LibraryEvent>of(LibraryEvent.Changed.updated(Cause.OFFER_EXTENDED, entry, extended)))
+                .orElseGet(() -> OfferRules.expireOffer(context, entry, partial));
     }
 
     /** A reservation with its due deadlines applied, and the events that apply them to the state. */
-    record Current(Reservation reservation, List<SeatEvent> events) {
+    record UpToDateReservation(Reservation reservation, List<LibraryEvent> events) {
 
         /** Returns the decision with this record's events inserted before its own events. */
         Decision then(Decision decision) {
-            return decision.after(events);
+            return decision.precededBy(events);
         }
     }
 
@@ -66,47 +68,48 @@ final class TickRules {
      * Applies the due deadlines of one reservation, as a tick would. Commands call this first, so that their result
      * doesn't depend on whether a tick has already run.
      */
-    Current catchUp(RuleContext context, Reservation reservation) {
-        return catchUp(context, reservation, new DoneSoFar());
+    UpToDateReservation applyDueDeadlines(RuleContext context, Reservation reservation) {
+        return applyDueDeadlines(context, reservation, new PartialDecision());
     }
 
-    private Current catchUp(RuleContext context, Reservation before, DoneSoFar done) {
-        List<SeatEvent> events = new ArrayList<>();
-        Optional<Reservation> arrived =
-                ProofRules.checkedInByGate(context, before, context.now()).or(() -> withoutCheckIn(context, before));
+    private UpToDateReservation applyDueDeadlines(RuleContext context, Reservation before, PartialDecision partial) {
+        List<LibraryEvent> events = new ArrayList<>();
+        Optional<Reservation> arrived = ProofRules.checkedInByGate(context, before, context.now())
+                .or(() -> checkInAutomatically(context, before));
         Reservation current = arrived.orElseGet(() -> deadlines.extended(context, before));
         if (!current.equals(before)) {
             Cause change = arrived.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
-            events.add(SeatEvent.Changed.updated(change, before, current));
+            events.add(LibraryEvent.Changed.updated(change, before, current));
         }
         if (policy.dueAt(current).stream().allMatch(context.now()::isBefore)) {
-            return new Current(current, events);
+            return new UpToDateReservation(current, events);
         }
         Cause cause = causeOfEnd(context, current);
-        Reservation over =
-                cause == Cause.CHECK_IN_IMPOSSIBLE ? current.with(Status.CANCELLED) : current.overAt(context.now());
+        Reservation ended = cause == Cause.CHECK_IN_IMPOSSIBLE
+                ? current.with(Status.CANCELLED)
+                : current.afterDeadline(context.now());
         if (cause == Cause.STAYED_AWAY) {
-            over = Stays.released(context, current, over);
+            ended = Stays.markReleased(context, current, ended);
         }
-        events.add(SeatEvent.Changed.updated(cause, current, over));
+        events.add(LibraryEvent.Changed.updated(cause, current, ended));
         if (NoShowRules.isUsersFault(context, current, cause)) {
-            NoShowRules.missed(context, current, done).ifPresent(events::add);
+            NoShowRules.countNoShow(context, current, partial).ifPresent(events::add);
         }
         if (cause != Cause.COMPLETED) {
-            events.addAll(OfferRules.seatFreed(context, current, done));
+            events.addAll(OfferRules.offerFreedSeat(context, current, partial));
         }
-        return new Current(over, events);
+        return new UpToDateReservation(ended, events);
     }
 
     /**
      * Automatically checks in a started reservation that requires no check-in, even if that rule was set after the
      * reservation was made.
      */
-    private static Optional<Reservation> withoutCheckIn(RuleContext context, Reservation open) {
+    private static Optional<Reservation> checkInAutomatically(RuleContext context, Reservation open) {
         boolean isStarted = open.status() == Status.CONFIRMED
                 && !open.isPending()
                 && !context.now().isBefore(open.slot().start());
-        return isStarted && (open.details().noCheckIn() || context.rules(open).isOn(BookingRule.NO_CHECK_IN))
+        return isStarted && (open.details().noCheckIn() || context.rules(open).isEnabled(BookingRule.NO_CHECK_IN))
                 ? Optional.of(open.with(open.details().withNoCheckIn(true))
                         .checkedInAt(context.notAfterNow(open.usableFrom())))
                 : Optional.empty();

@@ -1,9 +1,9 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.Duration;
 
 /** Sets back the state's time after a wrong clock has moved it into the future. */
@@ -13,18 +13,18 @@ final class TimeRules {
      * The maximum correction. Completed reservations leave the state a day after their end, so within a day the state
      * still has all reservations that a new one could overlap.
      */
-    static final long HOURS_MAX = 24;
+    static final long SET_BACK_HOURS_MAX = 24;
 
     private TimeRules() {}
 
     /** Sets the time back. Does nothing if the state's time is no longer in the future. */
-    static Decision setBack(RuleContext context, SeatCommand.SetTimeBack command) {
+    static Decision setBack(RuleContext context, LibraryCommand.SetTimeBack command) {
         Duration ahead = Duration.between(command.now(), context.now());
-        if (ahead.compareTo(Duration.ofHours(HOURS_MAX)) > 0) {
-            return Decision.of(Refusal.limitReached("timeSetBackHoursMax", HOURS_MAX));
+        if (ahead.compareTo(Duration.ofHours(SET_BACK_HOURS_MAX)) > 0) {
+            return Decision.of(Refusal.limitReached("timeSetBackHoursMax", SET_BACK_HOURS_MAX));
         }
         return ahead.isPositive()
-                ? Decision.of(new Outcome.Done(), new SeatEvent.TimeSetBack(context.now(), command.now()))
+                ? Decision.of(new Outcome.Done(), new LibraryEvent.TimeSetBack(context.now(), command.now()))
                 : Decision.of(new Outcome.Done());
     }
 }

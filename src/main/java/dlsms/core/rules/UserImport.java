@@ -1,22 +1,22 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.Capacity;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.OneTimeCode;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.OneTimeCode;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +29,8 @@ final class UserImport {
     private final RuleContext context;
     private final Policy policy;
     private final int codeDays;
-    private final Map<String, User> seen = new TreeMap<>(); // keyed by the normalized student ID
-    private final Map<String, String> givenCards = new TreeMap<>(); // the keys of seen, by card
+    private final Map<String, User> importedUsers = new TreeMap<>(); // keyed by the normalized student ID
+    private final Map<String, String> assignedCards = new TreeMap<>(); // the keys of seen, by card
     private final Map<UserId, User> withoutCard = new TreeMap<>();
     private final ImportedChanges changes = new ImportedChanges();
 
@@ -45,52 +45,52 @@ final class UserImport {
     }
 
     /** Applies a row. Returns its refusal, or empty if it was accepted. */
-    Optional<Outcome.Rejected> take(SeatCommand.UserRow row) {
-        SeatState state = context.state();
+    Optional<Outcome.Rejected> applyRow(LibraryCommand.UserRow row) {
+        LibraryState state = context.state();
         String key = TypedText.key(row.studentId());
-        Optional<User> before = Optional.ofNullable(seen.get(key))
+        Optional<User> before = Optional.ofNullable(importedUsers.get(key))
                 .or(() ->
                         state.userByStudentId(row.studentId()).map(user -> withoutCard.getOrDefault(user.id(), user)));
         if (before.isPresent()) {
-            if (context.actor().user().equals(before.get().id()) && row.change().isHarsh()) {
+            if (context.actor().user().equals(before.get().id()) && row.change().blocksOrDemotes()) {
                 return Optional.of(Refusal.OWN_ACCOUNT.rejected());
             }
-            Optional<Outcome.Rejected> refused = CredentialRules.refused(context, before.get(), row.change())
-                    .or(() -> cardRefused(before.get(), row.change()));
-            if (refused.isPresent()) {
-                return refused;
+            Optional<Outcome.Rejected> refusal = CredentialRules.check(context, before.get(), row.change())
+                    .or(() -> checkCard(before.get(), row.change()));
+            if (refusal.isPresent()) {
+                return refusal;
             }
-            takeCard(before.get(), row.change());
-            User after = UserRules.applied(context, row.change(), before.get());
-            if (after.life().endedByStaff()) {
+            reassignCard(before.get(), row.change());
+            User after = UserRules.applyChange(context, row.change(), before.get());
+            if (after.lifecycle().endedByStaff()) {
                 // The person is on the university's list again.
                 after = CredentialRules.withSessionsEnded(
-                        context, after, after.with(after.life().kept()));
+                        context, after, after.with(after.lifecycle().withoutExpiry()));
             }
             changes.change(Cause.USER_CHANGED, before.get(), after);
-            seen.put(key, after);
+            importedUsers.put(key, after);
             return Optional.empty();
         }
-        if (state.isTaken(row.studentId(), new UserId(0))) {
+        if (state.isStudentIdTaken(row.studentId(), new UserId(0))) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (Capacity.users(state) + changes.added() >= policy.usersMax()) {
+        if (Capacity.users(state) + changes.addedCount() >= policy.usersMax()) {
             return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
-        User blank = blank(row);
-        Optional<Outcome.Rejected> refused = cardRefused(blank, row.change());
-        if (refused.isPresent()) {
-            return refused;
+        User blank = newUser(row);
+        Optional<Outcome.Rejected> refusal = checkCard(blank, row.change());
+        if (refusal.isPresent()) {
+            return refusal;
         }
-        takeCard(blank, row.change());
-        User user = UserRules.applied(context, row.change(), blank);
+        reassignCard(blank, row.change());
+        User user = UserRules.applyChange(context, row.change(), blank);
         changes.add(Cause.USER_REGISTERED, user);
-        seen.put(key, user);
+        importedUsers.put(key, user);
         return Optional.empty();
     }
 
     /** Refuses to take a card from an operator or from full staff, whose accounts an administrator may not change. */
-    private Optional<Outcome.Rejected> cardRefused(User user, UserChange change) {
+    private Optional<Outcome.Rejected> checkCard(User user, UserChange change) {
         boolean isRefused = context.has(Behaviour.CREDENTIAL_ORIGINS)
                 && CredentialRules.isByAdministrator(context)
                 && UserRules.holdersOfNewCard(context, user, change).stream()
@@ -99,38 +99,38 @@ final class UserImport {
     }
 
     /** Takes the card that a row gives to the user from whoever had it, because the university's list is decisive. */
-    private void takeCard(User user, UserChange change) {
+    private void reassignCard(User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
         if (!context.has(Behaviour.UNIQUE_CARDS)
                 || TypedText.key(card).isEmpty()
-                || TypedText.same(card, user.standing().card())) {
+                || TypedText.areEquivalent(card, user.details().card())) {
             return;
         }
         Stream<User> holders = Stream.concat(
                 UserRules.holdersOfNewCard(context, user, change).stream(),
-                Stream.ofNullable(givenCards.put(TypedText.key(card), TypedText.key(user.studentId())))
-                        .map(seen::get));
+                Stream.ofNullable(assignedCards.put(TypedText.key(card), TypedText.key(user.studentId())))
+                        .map(importedUsers::get));
         for (User known : holders.toList()) {
             String key = TypedText.key(known.studentId());
-            User holder = Optional.ofNullable(seen.get(key))
+            User holder = Optional.ofNullable(importedUsers.get(key))
                     .filter(same -> same.id().equals(known.id()))
                     .orElse(withoutCard.getOrDefault(known.id(), known));
-            if (TypedText.same(holder.standing().card(), card)) {
+            if (TypedText.areEquivalent(holder.details().card(), card)) {
                 User after =
-                        UserChange.NONE.with(ProfileField.CARD, Optional.of("")).of(holder);
-                changes.addEvents(List.of(SeatEvent.Changed.updated(Cause.USER_CHANGED, holder, after)));
+                        UserChange.NONE.with(ProfileField.CARD, Optional.of("")).applyTo(holder);
+                changes.addEvents(List.of(LibraryEvent.Changed.updated(Cause.USER_CHANGED, holder, after)));
                 withoutCard.put(after.id(), after);
-                seen.replace(key, holder, after);
+                importedUsers.replace(key, holder, after);
             }
         }
     }
 
-    private User blank(SeatCommand.UserRow row) {
+    private User newUser(LibraryCommand.UserRow row) {
         Optional<OneTimeCode> code = Optional.of(row.codeHash())
                 .filter(hash -> !hash.isEmpty())
-                .map(hash -> CredentialRules.code(context, hash, codeDays));
+                .map(hash -> CredentialRules.newCode(context, hash, codeDays));
         String id = TypedText.clean(row.studentId());
-        var number = new UserId(context.state().lastIds().user() + 1 + changes.added());
-        return new User(number, id, id, "", Role.STUDENT, context.now(), AccountStanding.NEW.with(code));
+        var number = new UserId(context.state().lastIds().user() + 1 + changes.addedCount());
+        return new User(number, id, id, "", Role.STUDENT, context.now(), AccountDetails.NEW.with(code));
     }
 }

@@ -1,22 +1,22 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountAccess;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.MessageChoices;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Profile;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.PushSubscription;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,50 +31,50 @@ final class UserRules {
 
     private UserRules() {}
 
-    static Decision decide(RuleContext context, SeatCommand.OwnMessages command) {
+    static Decision decide(RuleContext context, LibraryCommand.MessageSettingsCommand command) {
         return switch (command) {
-            case SeatCommand.ChooseMessages choose -> chooseMessages(context, choose);
-            case SeatCommand.Subscribe subscribe -> subscribe(context, subscribe);
-            case SeatCommand.MarkAddress mark -> markAddress(context, mark);
+            case LibraryCommand.ChooseMessages choose -> chooseMessages(context, choose);
+            case LibraryCommand.Subscribe subscribe -> subscribe(context, subscribe);
+            case LibraryCommand.MarkAddress mark -> markAddress(context, mark);
         };
     }
 
-    static Decision change(RuleContext context, SeatCommand.ChangeUser command) {
+    static Decision change(RuleContext context, LibraryCommand.ChangeUser command) {
         // Staff can't block or demote themselves, so somebody can always restore rights.
-        if (context.actor().user().equals(command.user()) && command.change().isHarsh()) {
+        if (context.actor().user().equals(command.user()) && command.change().blocksOrDemotes()) {
             return Decision.of(Refusal.OWN_ACCOUNT.rejected());
         }
         if (command.change()
                 .studentId()
-                .filter(id -> context.state().isTaken(id, command.user()))
+                .filter(id -> context.state().isStudentIdTaken(id, command.user()))
                 .isPresent()) {
             return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
         if (command.change().assignment().stream()
                 .flatMap(given -> given.branches().stream())
-                .anyMatch(each -> context.state().places().namedBranch(each).isEmpty())) {
+                .anyMatch(each -> context.state().places().findBranch(each).isEmpty())) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
         UserChange change = withStoredNames(context, command.change());
-        Optional<Outcome.Rejected> refused =
-                context.state().user(command.user()).flatMap(user -> CredentialRules.refused(context, user, change));
-        if (refused.isPresent()) {
-            return Decision.of(refused.get());
+        Optional<Outcome.Rejected> refusal =
+                context.state().user(command.user()).flatMap(user -> CredentialRules.check(context, user, change));
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
         }
         if (context.state().user(command.user()).stream()
                 .anyMatch(user -> !holdersOfNewCard(context, user, change).isEmpty())) {
             return Decision.of(Refusal.CARD_TAKEN.rejected());
         }
         // Unlinking ends all sessions, because the person who was linked by mistake may be signed in.
-        Decision changed = changed(
+        Decision changed = updateUser(
                 context,
                 command.user(),
                 Cause.USER_CHANGED,
                 before -> change.unlink()
-                        ? context.signedOut(applied(context, change, before))
-                        : applied(context, change, before));
-        List<SeatEvent> events = new ArrayList<>(changed.events());
-        changed.events().forEach(event -> events.addAll(offersOver(context, event)));
+                        ? context.signedOut(applyChange(context, change, before))
+                        : applyChange(context, change, before));
+        List<LibraryEvent> events = new ArrayList<>(changed.events());
+        changed.events().forEach(event -> events.addAll(expireOffersIfBlocked(context, event)));
         return new Decision(changed.outcome(), List.copyOf(events));
     }
 
@@ -82,101 +82,104 @@ final class UserRules {
      * Applies a change to an account. From level 3 on, a block withholds the account's rights, unless it had both the
      * block and its rights before.
      */
-    static User applied(RuleContext context, UserChange change, User before) {
+    static User applyChange(RuleContext context, UserChange change, User before) {
         User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS) ? withStoredNames(context, change) : change)
-                .of(before);
+                .applyTo(before);
         boolean isOldBlock =
-                isBlockedStaff(before) && !before.standing().access().rightsBlocked();
+                isBlockedStaff(before) && !before.details().access().rightsBlocked();
         boolean withholds = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isOldBlock;
-        AccountAccess access = countedChanges(context, before, after)
+        AccountAccess access = countIdentifierChanges(context, before, after)
                 .withRightsBlocked(withholds)
-                .withEmailUntrusted(before.standing().access().emailUntrusted() && haveSameEmail(before, after));
-        return CredentialRules.changed(
-                context, before, after.with(after.standing().with(access)));
+                .withEmailUntrusted(before.details().access().emailUntrusted() && haveSameEmail(before, after));
+        return CredentialRules.afterAccountChange(
+                context, before, after.with(after.details().with(access)));
     }
 
     private static boolean haveSameEmail(User before, User after) {
-        return before.standing()
+        return before.details()
                 .profile()
                 .get(ProfileField.EMAIL)
-                .equals(after.standing().profile().get(ProfileField.EMAIL));
+                .equals(after.details().profile().get(ProfileField.EMAIL));
     }
 
     /** Counts a replaced ID or address from level 3 on, so that hosts who entered the old one don't see the new one. */
-    private static AccountAccess countedChanges(RuleContext context, User before, User after) {
-        AccountAccess access = after.standing().access();
-        String email = before.standing().profile().get(ProfileField.EMAIL);
-        boolean ofId = !TypedText.same(before.studentId(), after.studentId());
-        boolean ofEmail = !email.isEmpty()
-                && !TypedText.same(email, after.standing().profile().get(ProfileField.EMAIL));
-        return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER) ? access.withChangesCounted(ofId, ofEmail) : access;
+    private static AccountAccess countIdentifierChanges(RuleContext context, User before, User after) {
+        AccountAccess access = after.details().access();
+        String email = before.details().profile().get(ProfileField.EMAIL);
+        boolean idChanged = !TypedText.areEquivalent(before.studentId(), after.studentId());
+        boolean emailChanged = !email.isEmpty()
+                && !TypedText.areEquivalent(email, after.details().profile().get(ProfileField.EMAIL));
+        return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
+                ? access.withIdentifierChanges(idChanged, emailChanged)
+                : access;
     }
 
     private static UserChange withStoredNames(RuleContext context, UserChange change) {
-        return change.assigned(
-                change.assignment().map(given -> given.renamed(context.state().places()::branch)));
+        return change.withAssignment(change.assignment()
+                .map(given -> given.withBranchesRenamed(context.state().places()::branch)));
     }
 
     private static boolean isBlockedStaff(User user) {
-        return user.standing().blocked() && user.isPrivileged();
+        return user.details().isBlocked() && user.isPrivileged();
     }
 
     /** Returns the other accounts that have the card which the change gives to the user. Empty below level 3. */
     static List<User> holdersOfNewCard(RuleContext context, User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
         return context.has(Behaviour.UNIQUE_CARDS)
-                        && !TypedText.same(card, user.standing().card())
-                ? context.state().accounts().withCard(card)
+                        && !TypedText.areEquivalent(card, user.details().card())
+                ? context.state().accounts().findByCard(card)
                 : List.of();
     }
 
     /** Ends the offers of a user who was blocked, and offers the seats to the next waiting users. */
-    private static List<SeatEvent> offersOver(RuleContext context, SeatEvent event) {
-        User before = (User) event.changed().flatMap(SeatEvent.Changed::before).orElseThrow();
+    private static List<LibraryEvent> expireOffersIfBlocked(RuleContext context, LibraryEvent event) {
+        User before =
+                (User) event.changed().flatMap(LibraryEvent.Changed::before).orElseThrow();
         User after = (User) event.changed().orElseThrow().record();
-        if (before.standing().blocked() || !after.standing().blocked()) {
+        if (before.details().isBlocked() || !after.details().isBlocked()) {
             return List.of();
         }
-        var done = new DoneSoFar();
-        done.changed(after);
+        var partial = new PartialDecision();
+        partial.putUser(after);
         return context.state().waitlistOf(after.id()).stream()
                 .filter(entry -> entry.offer().isPresent())
-                .flatMap(entry -> OfferRules.offerOver(context, entry, done).stream())
+                .flatMap(entry -> OfferRules.expireOffer(context, entry, partial).stream())
                 .toList();
     }
 
-    static Decision signOut(RuleContext context, SeatCommand.SignOut command) {
+    static Decision signOut(RuleContext context, LibraryCommand.SignOut command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        return changed(context, command.user(), Cause.SIGNED_OUT, context::signedOut);
+        return updateUser(context, command.user(), Cause.SIGNED_OUT, context::signedOut);
     }
 
-    private static Decision chooseMessages(RuleContext context, SeatCommand.ChooseMessages command) {
+    private static Decision chooseMessages(RuleContext context, LibraryCommand.ChooseMessages command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        return changed(context, command.user(), Cause.MESSAGES_CHOSEN, before -> {
+        return updateUser(context, command.user(), Cause.MESSAGES_CHOSEN, before -> {
             SortedMap<ProfileField, String> texts = new TreeMap<>(command.texts());
-            String known = before.standing().profile().get(ProfileField.MESSAGES);
-            texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessageChoices.merged(known, text));
-            User changed = applied(context, UserChange.NONE.with(texts), before);
+            String known = before.details().profile().get(ProfileField.MESSAGES);
+            texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessagePreferences.merge(known, text));
+            User changed = applyChange(context, UserChange.NONE.with(texts), before);
             User after = command.pageLanguage()
-                    .map(changed.standing().profile()::withPageLanguage)
-                    .map(profile -> changed.with(changed.standing().with(profile)))
+                    .map(changed.details().profile()::withPageLanguage)
+                    .map(profile -> changed.with(changed.details().with(profile)))
                     .orElse(changed);
-            AccountAccess access = after.standing().access();
+            AccountAccess access = after.details().access();
             boolean isUntrusted =
                     command.withoutPassword() && (access.emailUntrusted() || !haveSameEmail(before, after));
             // The user has entered a code that was sent to this address, which proves that it works.
             return texts.containsKey(ProfileField.EMAIL)
                     ? after.with(
-                            after.standing().withBounce(Optional.empty()).with(access.withEmailUntrusted(isUntrusted)))
+                            after.details().withBounce(Optional.empty()).with(access.withEmailUntrusted(isUntrusted)))
                     : after;
         });
     }
 
-    private static Decision markAddress(RuleContext context, SeatCommand.MarkAddress command) {
+    private static Decision markAddress(RuleContext context, LibraryCommand.MarkAddress command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
@@ -184,34 +187,34 @@ final class UserRules {
         Cause cause = command.bounces() ? Cause.MAIL_BOUNCED : Cause.MESSAGES_CHOSEN;
         return context.state()
                 .user(command.user())
-                .filter(user -> !changes(command, user.standing().profile()))
-                .map(same -> Decision.of(new Outcome.Changed(same.withoutHash())))
-                .orElseGet(() -> changed(
+                .filter(user -> !changesBounce(command, user.details().profile()))
+                .map(same -> Decision.of(new Outcome.Changed(same.withoutSecrets())))
+                .orElseGet(() -> updateUser(
                         context,
                         command.user(),
                         cause,
-                        before -> before.with(before.standing().withBounce(moment))));
+                        before -> before.with(before.details().withBounce(moment))));
     }
 
-    private static boolean changes(SeatCommand.MarkAddress command, Profile profile) {
+    private static boolean changesBounce(LibraryCommand.MarkAddress command, Profile profile) {
         return !command.email().isEmpty()
                 && profile.get(ProfileField.EMAIL).equals(command.email())
-                && profile.bounced().isPresent() != command.bounces();
+                && profile.bouncedAt().isPresent() != command.bounces();
     }
 
-    private static Decision subscribe(RuleContext context, SeatCommand.Subscribe command) {
+    private static Decision subscribe(RuleContext context, LibraryCommand.Subscribe command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        return changed(
+        return updateUser(
                 context,
                 command.user(),
                 Cause.MESSAGES_CHOSEN,
-                before -> before.with(subscribed(context, before.standing(), command)));
+                before -> before.with(withSubscription(context, before.details(), command)));
     }
 
-    private static AccountStanding subscribed(
-            RuleContext context, AccountStanding before, SeatCommand.Subscribe command) {
+    private static AccountDetails withSubscription(
+            RuleContext context, AccountDetails before, LibraryCommand.Subscribe command) {
         return command.keys()
                 .map(keys -> before.with(new PushSubscription(command.endpoint(), keys, context.now())))
                 .orElseGet(() -> before.withSubscriptions(before.subscriptions().stream()
@@ -220,44 +223,45 @@ final class UserRules {
     }
 
     /** Changes an account. The caller has checked the actor's permission. */
-    static Decision changed(RuleContext context, UserId id, Cause cause, UnaryOperator<User> change) {
+    static Decision updateUser(RuleContext context, UserId id, Cause cause, UnaryOperator<User> change) {
         return context.state()
                 .user(id)
                 .map(before -> {
                     User after = change.apply(before);
                     return Decision.of(
-                            new Outcome.Changed(after.withoutHash()), SeatEvent.Changed.updated(cause, before, after));
+                            new Outcome.Changed(after.withoutSecrets()),
+                            LibraryEvent.Changed.updated(cause, before, after));
                 })
                 .orElseGet(() -> Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected()));
     }
 
     /** Refuses a user who is blocked, or whose suspension covers the seat. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, UserId id, Seat seat) {
+    static Optional<Outcome.Rejected> checkMayReserve(RuleContext context, UserId id, Seat seat) {
         Optional<User> user = context.state().user(id);
         if (user.isEmpty()) {
             return Optional.empty();
         }
-        AccountStanding standing = user.get().standing();
-        Optional<Outcome.Rejected> refused = refused(standing, context.now());
-        return refused.isPresent() || standing.history().localPenalties().isEmpty()
-                ? refused
-                : standing.history().localPenalties().stream()
-                        .filter(each -> each.place().has(seat))
-                        .flatMap(each -> each.suspension(context.now()).stream())
+        AccountDetails details = user.get().details();
+        Optional<Outcome.Rejected> refusal = checkMayReserve(details, context.now());
+        return refusal.isPresent() || details.history().localPenalties().isEmpty()
+                ? refusal
+                : details.history().localPenalties().stream()
+                        .filter(each -> each.place().contains(seat))
+                        .flatMap(each -> each.activeSuspensionEnd(context.now()).stream())
                         .max(Comparator.naturalOrder())
-                        .map(until -> Refusal.PAUSED_HERE.rejected().from(until));
+                        .map(until -> Refusal.PAUSED_HERE.rejected().retryableFrom(until));
     }
 
     /** Returns whether the user is neither blocked nor suspended in the whole library. */
     static boolean mayReserve(User user, Instant now) {
-        return refused(user.standing(), now).isEmpty();
+        return checkMayReserve(user.details(), now).isEmpty();
     }
 
-    private static Optional<Outcome.Rejected> refused(AccountStanding standing, Instant now) {
-        return standing.blocked()
+    private static Optional<Outcome.Rejected> checkMayReserve(AccountDetails details, Instant now) {
+        return details.isBlocked()
                 ? Optional.of(Refusal.BLOCKED.rejected())
-                : standing.pausedUntil()
+                : details.pausedUntil()
                         .filter(now::isBefore)
-                        .map(until -> Refusal.PAUSED.rejected().from(until));
+                        .map(until -> Refusal.PAUSED.rejected().retryableFrom(until));
     }
 }

@@ -1,18 +1,18 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,35 +28,35 @@ import java.util.function.Consumer;
 final class WaitlistReview {
 
     private final RuleContext context;
-    private final Consumer<SeatEvent> happens;
-    private final List<SeatEvent> applied = new ArrayList<>();
+    private final Consumer<LibraryEvent> eventSink;
+    private final List<LibraryEvent> applied = new ArrayList<>();
     private final List<Reservation> added = new ArrayList<>();
     private final SortedSet<UserId> users = new TreeSet<>();
 
-    private WaitlistReview(RuleContext context, Consumer<SeatEvent> happens) {
+    private WaitlistReview(RuleContext context, Consumer<LibraryEvent> eventSink) {
         this.context = context;
-        this.happens = happens;
+        this.eventSink = eventSink;
     }
 
     /**
      * Reviews the waitlist entries that a decision affects.
      *
      * @param events the decision's events, which have already been applied
-     * @param happens applies an event to the state
+     * @param eventSink applies an event to the state
      * @return the further events that were applied
      */
-    static List<SeatEvent> apply(RuleContext context, List<SeatEvent> events, Consumer<SeatEvent> happens) {
-        if (!context.has(Behaviour.WAITLIST_REVIEW) || context.state().waitlistEntries() == 0) {
+    static List<LibraryEvent> apply(RuleContext context, List<LibraryEvent> events, Consumer<LibraryEvent> eventSink) {
+        if (!context.has(Behaviour.WAITLIST_REVIEW) || context.state().waitlistSize() == 0) {
             return List.of();
         }
-        var review = new WaitlistReview(context, happens);
-        events.forEach(event -> event.changed().ifPresent(review::note));
+        var review = new WaitlistReview(context, eventSink);
+        events.forEach(event -> event.changed().ifPresent(review::collect));
         // If two offers are mutually exclusive, the older entry keeps its offer.
         review.users.forEach(user -> context.state().waitlistOf(user).reversed().forEach(review::review));
         return review.applied;
     }
 
-    private void note(SeatEvent.Changed changed) {
+    private void collect(LibraryEvent.Changed changed) {
         if (changed.record() instanceof BookingRules) {
             context.state().waitlist().all().stream()
                     .filter(entry -> entry.offer().isPresent())
@@ -71,22 +71,22 @@ final class WaitlistReview {
                 added.add(after);
             }
             if (after.status().isOpen()) {
-                noteOffersOf(after.seat());
+                collectOfferHolders(after.seat());
             }
-        } else if (changed.record() instanceof WaitlistEntry told
-                && told.offer().filter(Offer::held).isPresent()) {
-            SeatId seat = told.offer().orElseThrow().seat();
+        } else if (changed.record() instanceof WaitlistEntry offered
+                && offered.offer().filter(Offer::held).isPresent()) {
+            SeatId seat = offered.offer().orElseThrow().seat();
             if (context.state().offersOf(seat).size() > 1) {
-                noteOffersOf(seat);
+                collectOfferHolders(seat);
             }
         } else if (changed.record() instanceof Seat seat) {
-            noteOffersOf(seat.id());
+            collectOfferHolders(seat.id());
         } else if (changed.cause() == Cause.USER_CHANGED && context.has(Behaviour.DISPLACED_REQUESTS)) {
             users.add(((User) changed.record()).id());
         }
     }
 
-    private void noteOffersOf(SeatId seat) {
+    private void collectOfferHolders(SeatId seat) {
         if (context.has(Behaviour.DISPLACED_REQUESTS)) {
             context.state().offersOf(seat).forEach(entry -> users.add(entry.user()));
         }
@@ -94,12 +94,12 @@ final class WaitlistReview {
 
     private void review(WaitlistEntry entry) {
         if (added.stream().anyMatch(made -> fulfils(made, entry))) {
-            end(entry, SeatEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
-        } else if (entry.offer().filter(offer -> isUseless(entry, offer)).isPresent()) {
+            end(entry, LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
+        } else if (entry.offer().filter(offer -> isUnusable(entry, offer)).isPresent()) {
             end(
                     entry,
-                    SeatEvent.Changed.updated(
-                            Cause.OFFER_WITHDRAWN, entry, OfferRules.waitingAgain(context.state(), entry)));
+                    LibraryEvent.Changed.updated(
+                            Cause.OFFER_WITHDRAWN, entry, OfferRules.requeue(context.state(), entry)));
         }
     }
 
@@ -112,42 +112,44 @@ final class WaitlistReview {
                 && (entry.notified().isEmpty() || entry.offer().isPresent())
                 && entry.isForPlaceOf(context.seatOf(made))
                 && entry.accepts(context.seatOf(made))
-                && wanted.filter(slot -> context.rest(slot)
+                && wanted.filter(slot -> context.remainder(slot)
                                 .without(made.slot())
                                 .findAny()
                                 .isEmpty())
                         .isPresent();
     }
 
-    private boolean isUseless(WaitlistEntry entry, Offer offer) {
+    private boolean isUnusable(WaitlistEntry entry, Offer offer) {
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
-        Slot rest = context.rest(offer.slot());
+        Slot remainder = context.remainder(offer.slot());
         return offer.slot().end().isAfter(context.now())
-                && (isLost(entry, seat, rest) || !OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar()));
+                && (isNoLongerAvailable(entry, seat, remainder)
+                        || !OfferChecks.canTake(context, seat, entry, remainder, new PartialDecision()));
     }
 
     /** Returns whether the offered seat no longer suits, or somebody else has got it, such as through staff. */
-    private boolean isLost(WaitlistEntry entry, Seat seat, Slot rest) {
+    private boolean isNoLongerAvailable(WaitlistEntry entry, Seat seat, Slot remainder) {
         return context.has(Behaviour.DISPLACED_REQUESTS)
                 && (!entry.accepts(seat)
-                        || BookingRuleChecks.wrongGroup(
-                                        context.by(entry.user()).about(rest).binding(seat, entry.user()))
+                        || BookingRuleChecks.checkGroup(context.asUser(entry.user())
+                                        .forSlot(remainder)
+                                        .bindingRules(seat, entry.user()))
                                 .isPresent()
                         || context.state()
                                 .overlapping(
                                         seat.id(),
-                                        OfferChecks.wanted(context, seat, entry, rest)
-                                                .within(rest))
+                                        OfferChecks.requiredSlot(context, seat, entry, remainder)
+                                                .intersection(remainder))
                                 .isPresent());
     }
 
-    private void end(WaitlistEntry entry, SeatEvent event) {
+    private void end(WaitlistEntry entry, LibraryEvent event) {
         apply(event);
-        OfferRules.declined(context, entry, new DoneSoFar()).forEach(this::apply);
+        OfferRules.passOnOffer(context, entry, new PartialDecision()).forEach(this::apply);
     }
 
-    private void apply(SeatEvent event) {
-        happens.accept(event);
+    private void apply(LibraryEvent event) {
+        eventSink.accept(event);
         applied.add(event);
     }
 }

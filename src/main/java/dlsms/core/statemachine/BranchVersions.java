@@ -1,20 +1,20 @@
 package dlsms.core.statemachine;
 
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.DailyDrawRecord;
-import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.NamesEvent;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.NameRetentionEvent;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.SeatId;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,19 +56,19 @@ final class BranchVersions {
     }
 
     /** @param before the state before {@code event} is applied */
-    void happens(long index, SeatEvent event, SeatState before) {
+    void beforeEvent(long index, LibraryEvent event, LibraryState before) {
         event.changed().ifPresent(changed -> {
             changed.before().ifPresent(record -> raiseFor(index, record, before));
             changed.after().ifPresent(record -> raiseFor(index, record, before));
         });
         List<Reservation> dropped = switch (event) {
-            case SeatEvent.HistoryDropped history -> history.reservations();
-            case NamesEvent.NamesDropped names -> names.records();
+            case LibraryEvent.HistoryDropped history -> history.reservations();
+            case NameRetentionEvent.NamesDropped names -> names.records();
             default -> List.of();
         };
         if (!dropped.isEmpty()) {
             // Reservations that were already evicted from memory are not shown, so deleting them changes no version.
-            left(
+            onEvicted(
                     index,
                     dropped.stream()
                             .filter(each -> before.reservation(each.id()).isPresent())
@@ -77,7 +77,7 @@ final class BranchVersions {
         }
     }
 
-    private void raiseFor(long index, StateRecord record, SeatState state) {
+    private void raiseFor(long index, StateRecord record, LibraryState state) {
         switch (record) {
             case Seat seat -> {
                 raise(seat.branch(), index);
@@ -88,7 +88,7 @@ final class BranchVersions {
             case WaitlistEntry entry -> entry.offer().ifPresent(offer -> raise(offer.seat(), index, state));
             case BookingRules rules -> {}
             case PlaceDetails details -> {}
-            case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> {}
+            case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> {}
             case OpeningHours hours -> raiseAll(index);
         }
     }
@@ -96,11 +96,11 @@ final class BranchVersions {
     /**
      * Raises the versions for reservations evicted from memory: queries about the past now show their seats as free.
      */
-    void left(long index, List<Reservation> reservations, SeatState state) {
+    void onEvicted(long index, List<Reservation> reservations, LibraryState state) {
         reservations.forEach(reservation -> raise(reservation.seat(), index, state));
     }
 
-    private void raise(SeatId seat, long index, SeatState state) {
+    private void raise(SeatId seat, long index, LibraryState state) {
         state.seat(seat).ifPresent(known -> raise(known.branch(), index));
     }
 

@@ -1,15 +1,15 @@
 package dlsms.core.statemachine;
 
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.storage.StateChange;
 import java.time.Instant;
 import java.util.Collections;
@@ -26,41 +26,42 @@ import java.util.function.Supplier;
 public final class CalendarChanges {
 
     // A key is the sum of one of these and the record's number. The keys are stored, so the values must not change.
-    private static final long RESERVATION = 1L << 32;
-    private static final long SEAT = 2L << 32;
-    private static final long USER = 3L << 32;
+    private static final long RESERVATION_KEY_BASE = 1L << 32;
+    private static final long SEAT_KEY_BASE = 2L << 32;
+    private static final long USER_KEY_BASE = 3L << 32;
 
     private final Map<Long, Instant> times;
-    private final SeatState state;
+    private final LibraryState state;
     private final Supplier<Instant> stateTime;
     private Map<Long, Optional<Instant>> unwritten = new TreeMap<>();
 
-    CalendarChanges(Map<Long, Instant> stored, SeatState state, Supplier<Instant> stateTime) {
+    CalendarChanges(Map<Long, Instant> stored, LibraryState state, Supplier<Instant> stateTime) {
         this.times = new TreeMap<>(stored);
         this.state = state;
         this.stateTime = stateTime;
     }
 
     /** Returns when a seat's label, the name of its place or a text last changed. */
-    public Instant of(Seat seat) {
-        return latest(ofAll(), time(SEAT + seat.number()));
+    public Instant changedAt(Seat seat) {
+        return latest(allChangedAt(), time(SEAT_KEY_BASE + seat.number()));
     }
 
-    public Instant of(Reservation reservation) {
+    public Instant changedAt(Reservation reservation) {
         return latest(
-                ofAll(),
+                allChangedAt(),
                 reservation.created(),
-                time(SEAT + reservation.seat().value()),
-                time(RESERVATION + reservation.number()));
+                time(SEAT_KEY_BASE + reservation.seat().value()),
+                time(RESERVATION_KEY_BASE + reservation.number()));
     }
 
-    /** Like {@link #of(Reservation)}, for an entry that shows the host's name. */
-    public Instant withHost(Reservation reservation) {
-        return latest(of(reservation), time(USER + reservation.user().value()));
+    /** Like {@link #changedAt(Reservation)}, for an entry that shows the host's name. */
+    public Instant changedAtWithHost(Reservation reservation) {
+        return latest(
+                changedAt(reservation), time(USER_KEY_BASE + reservation.user().value()));
     }
 
     /** Below level 4 no times are stored, so every log entry counts as a change. */
-    private Instant ofAll() {
+    private Instant allChangedAt() {
         return state.has(Behaviour.CALENDAR_CHANGE_TIMES) ? time(StateChange.ALL_CALENDAR_ENTRIES) : stateTime.get();
     }
 
@@ -73,42 +74,42 @@ public final class CalendarChanges {
     }
 
     /** Must be called after the state has applied the event. */
-    void happened(SeatEvent event, Instant now) {
+    void afterEvent(LibraryEvent event, Instant now) {
         if (!state.has(Behaviour.CALENDAR_CHANGE_TIMES)) {
             return;
         }
-        if (event instanceof SeatEvent.TimeSetBack(Instant _, Instant corrected)) {
+        if (event instanceof LibraryEvent.TimeSetBack(Instant _, Instant corrected)) {
             List.copyOf(times.keySet()).forEach(this::remove); // times in the future would hide later changes
             put(StateChange.ALL_CALENDAR_ENTRIES, corrected);
-        } else if (event instanceof SeatEvent.LevelRaised) {
+        } else if (event instanceof LibraryEvent.LevelRaised) {
             put(StateChange.ALL_CALENDAR_ENTRIES, now);
         } else {
-            event.changed().ifPresent(change -> changed(change, now));
+            event.changed().ifPresent(change -> onChange(change, now));
         }
     }
 
-    private void changed(SeatEvent.Changed change, Instant now) {
+    private void onChange(LibraryEvent.Changed change, Instant now) {
         switch (change.record()) {
-            case Reservation over when !over.status().blocks() -> remove(RESERVATION + over.number());
-            case Reservation _ -> note(RESERVATION, change, now);
-            case Seat _ -> note(SEAT, change, now);
-            case User _ -> note(USER, change, now);
-            case StateRecord _ when isShown(change) -> put(StateChange.ALL_CALENDAR_ENTRIES, now);
+            case Reservation ended when !ended.status().occupiesSeat() -> remove(RESERVATION_KEY_BASE + ended.number());
+            case Reservation _ -> recordChange(RESERVATION_KEY_BASE, change, now);
+            case Seat _ -> recordChange(SEAT_KEY_BASE, change, now);
+            case User _ -> recordChange(USER_KEY_BASE, change, now);
+            case StateRecord _ when affectsCalendars(change) -> put(StateChange.ALL_CALENDAR_ENTRIES, now);
             case StateRecord _ -> {}
         }
     }
 
-    private void note(long kind, SeatEvent.Changed change, Instant now) {
+    private void recordChange(long kind, LibraryEvent.Changed change, Instant now) {
         long key = kind + change.record().number();
         if (change.after().isEmpty()) {
             remove(key);
-        } else if (change.before().isPresent() && isShown(change)) {
+        } else if (change.before().isPresent() && affectsCalendars(change)) {
             put(key, now);
         }
     }
 
-    void forget(List<Reservation> past) {
-        past.forEach(reservation -> remove(RESERVATION + reservation.number()));
+    void onEvicted(List<Reservation> past) {
+        past.forEach(reservation -> remove(RESERVATION_KEY_BASE + reservation.number()));
     }
 
     private void put(long key, Instant time) {
@@ -129,16 +130,16 @@ public final class CalendarChanges {
         return taken;
     }
 
-    private static boolean isShown(SeatEvent.Changed change) {
-        return !shown(change.before()).equals(shown(change.after()));
+    private static boolean affectsCalendars(LibraryEvent.Changed change) {
+        return !visibleFields(change.before()).equals(visibleFields(change.after()));
     }
 
     /** Returns the parts of a record that calendars show. */
-    private static List<Object> shown(Optional<StateRecord> record) {
-        return record.map(CalendarChanges::shown).orElse(List.of());
+    private static List<Object> visibleFields(Optional<StateRecord> record) {
+        return record.map(CalendarChanges::visibleFields).orElse(List.of());
     }
 
-    private static List<Object> shown(StateRecord record) {
+    private static List<Object> visibleFields(StateRecord record) {
         return switch (record) {
             case Reservation each ->
                 List.of(
@@ -147,14 +148,14 @@ public final class CalendarChanges {
                         each.user(),
                         each.isPending(),
                         each.status().isOpen());
-            case Seat seat -> List.of(seat.shown(), seat.isRoom(), seat.branch(), seat.area());
+            case Seat seat -> List.of(seat.displayName(), seat.isRoom(), seat.branch(), seat.area());
             case User user -> List.of(user.name());
             case PlaceDetails place ->
                 List.of(
                         place.name(),
-                        place.localNames(),
+                        place.translatedNames(),
                         place.library().getOrDefault(LibraryDetail.DEFAULT_LANGUAGE, ""));
-            case OwnTexts own -> List.of(own.texts());
+            case CustomTexts own -> List.of(own.texts());
             case StateRecord _ -> List.of();
         };
     }

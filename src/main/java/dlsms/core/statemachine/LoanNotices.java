@@ -1,15 +1,15 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanNews;
-import dlsms.core.seat.LoanNews.Step;
-import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.NoticeId;
+import dlsms.core.model.Application;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.LoanUpdate.Step;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.value.NoticeId;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ final class LoanNotices {
     /**
      * The steps whose notices include the staff's reason. Users who move up must not learn why another applicant left.
      */
-    private static final Set<Step> WITH_REASON = EnumSet.of(
+    private static final Set<Step> STEPS_WITH_REASON = EnumSet.of(
             Step.PLACE_LOST,
             Step.PLACE_REPLACED,
             Step.TICKET_REMOVED,
@@ -49,11 +49,11 @@ final class LoanNotices {
      * Summarizes how one log entry changed one record.
      *
      * @param first the record before the entry, or as it was added
-     * @param event the position of the last change among the entry's events
+     * @param eventIndex the position of the last change among the entry's events
      */
-    private record Changes<R>(R first, R last, List<Cause> causes, int event) {
+    private record Changes<R>(R first, R last, List<Cause> causes, int eventIndex) {
 
-        static <R> Changes<R> of(Class<R> type, SeatEvent.Changed changed, int event) {
+        static <R> Changes<R> of(Class<R> type, LibraryEvent.Changed changed, int event) {
             return new Changes<>(
                     type.cast(changed.before().orElse(changed.record())),
                     type.cast(changed.record()),
@@ -61,12 +61,12 @@ final class LoanNotices {
                     event);
         }
 
-        Changes<R> then(Changes<R> next) {
+        Changes<R> merge(Changes<R> next) {
             return new Changes<>(
                     first,
                     next.last,
                     Stream.concat(causes.stream(), next.causes.stream()).toList(),
-                    next.event);
+                    next.eventIndex);
         }
 
         boolean has(Cause cause) {
@@ -78,7 +78,7 @@ final class LoanNotices {
     static SortedMap<Integer, PersonalNotice> of(OutboxEntry entry) {
         var found = new LoanNotices(entry);
         for (int event = 0; event < entry.events().size(); event++) {
-            if (entry.events().get(event) instanceof SeatEvent.Changed changed) {
+            if (entry.events().get(event) instanceof LibraryEvent.Changed changed) {
                 found.collect(changed, event);
             }
         }
@@ -87,11 +87,11 @@ final class LoanNotices {
         return found.notices;
     }
 
-    private void collect(SeatEvent.Changed changed, int event) {
+    private void collect(LibraryEvent.Changed changed, int event) {
         if (changed.record() instanceof Application application) {
-            applications.merge(application.number(), Changes.of(Application.class, changed, event), Changes::then);
+            applications.merge(application.number(), Changes.of(Application.class, changed, event), Changes::merge);
         } else if (changed.record() instanceof Loan loan) {
-            loans.merge(loan.number(), Changes.of(Loan.class, changed, event), Changes::then);
+            loans.merge(loan.number(), Changes.of(Loan.class, changed, event), Changes::merge);
         }
     }
 
@@ -99,16 +99,16 @@ final class LoanNotices {
     private void notifyApplicant(Changes<Application> changes) {
         Application.Award before = changes.first().award();
         Application after = changes.last();
-        step(changes).ifPresent(step -> {
+        applicationStep(changes).ifPresent(step -> {
             Optional<Loan> loan = Optional.ofNullable(
                             loans.remove(Math.max(before.loan(), after.award().loan())))
                     .map(Changes::last);
             int place = after.hasPlace() ? after.award().place() : before.place();
-            addNotice(changes.event(), new LoanNews(step, Optional.of(after), loan, place));
+            addNotice(changes.eventIndex(), new LoanUpdate(step, Optional.of(after), loan, place));
         });
     }
 
-    private static Optional<Step> step(Changes<Application> changes) {
+    private static Optional<Step> applicationStep(Changes<Application> changes) {
         return switch (changes.causes().getLast()) {
             case APPLIED,
                     WISHES_CHANGED,
@@ -122,12 +122,12 @@ final class LoanNotices {
             case PLACE_OFFERED -> Optional.of(changes.has(Cause.PLACE_LOST) ? Step.PLACE_REPLACED : Step.PLACE_OFFERED);
             case PLACE_KEPT -> changes.has(Cause.PLACE_ACCEPTED) ? Optional.of(Step.PLACE_ACCEPTED) : Optional.empty();
             case APPLICATION_LEFT ->
-                leaving(changes.first(), changes.last().leaving().orElseThrow());
+                leavingStep(changes.first(), changes.last().leaving().orElseThrow());
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Step> leaving(Application before, Application.Leaving leaving) {
+    private static Optional<Step> leavingStep(Application before, Application.Leaving leaving) {
         return switch (leaving.why()) {
             case DECLINED -> Optional.of(leaving.afterRound() == 0 ? Step.APPLICATION_WITHDRAWN : Step.LINE_LEFT);
             case LAPSED -> Optional.of(Step.OFFER_LAPSED);
@@ -142,7 +142,7 @@ final class LoanNotices {
         Loan loan = changes.last();
         loanStep(changes)
                 .ifPresent(step -> addNotice(
-                        changes.event(), new LoanNews(step, Optional.empty(), Optional.of(loan), loan.place())));
+                        changes.eventIndex(), new LoanUpdate(step, Optional.empty(), Optional.of(loan), loan.place())));
     }
 
     private Optional<Step> loanStep(Changes<Loan> changes) {
@@ -168,11 +168,12 @@ final class LoanNotices {
                 || ended.has(Cause.KEY_RETURNED);
     }
 
-    private void addNotice(int event, LoanNews news) {
-        if (!news.user().equals(LoanRecord.NOBODY)) {
+    private void addNotice(int event, LoanUpdate update) {
+        if (!update.user().equals(LoanRecord.ANONYMOUS_USER)) {
             var id = new NoticeId(entry.position().index(), event + 1);
-            String reason = WITH_REASON.contains(news.step()) ? entry.actor().reason() : "";
-            notices.put(event, PersonalNotice.of(id, entry.stamp(), news, reason));
+            String reason =
+                    STEPS_WITH_REASON.contains(update.step()) ? entry.actor().reason() : "";
+            notices.put(event, PersonalNotice.of(id, entry.stamp(), update, reason));
         }
     }
 }

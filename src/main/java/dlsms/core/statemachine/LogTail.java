@@ -47,13 +47,13 @@ public final class LogTail {
             if (entries.isEmpty()) {
                 return lines;
             }
-            entries.stream().limit(lastIndex - next + 1).map(LogTail::line).forEach(lines::add);
+            entries.stream().limit(lastIndex - next + 1).map(LogTail::describe).forEach(lines::add);
             next = entries.getLast().index() + 1;
         }
         return lines;
     }
 
-    private static Line line(LogEntry entry) {
+    private static Line describe(LogEntry entry) {
         Instant stamp = Instant.EPOCH.plus(entry.stampMicros(), ChronoUnit.MICROS);
         Optional<Request> request = entry.kind() == LogEntry.Kind.COMMAND
                 ? Optional.of(CommandCodec.decode(entry.command()))

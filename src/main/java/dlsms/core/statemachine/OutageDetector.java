@@ -1,13 +1,13 @@
 package dlsms.core.statemachine;
 
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.state.LibraryState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
  * Recognizes an outage by a gap between the time stamps of two log entries. An idle cluster writes nothing, so a gap
- * counts only from {@link SeatState#neededSince}, and from then on the leader fills it with ticks.
+ * counts only from {@link LibraryState#availabilityNeededSince}, and from then on the leader fills it with ticks.
  *
  * @param gapMax the longest gap that is not an outage; must be the same on all nodes
  */
@@ -19,16 +19,16 @@ public record OutageDetector(Duration gapMax) {
     private static final int TICKS_PER_GAP = 3;
 
     /** @param previous the time stamp of the entry before the one stamped {@code now} */
-    boolean isOutage(SeatState state, Instant previous, Instant now) {
+    boolean isOutage(LibraryState state, Instant previous, Instant now) {
         return now.isAfter(previous.plus(gapMax))
-                && state.neededSince()
+                && state.availabilityNeededSince()
                         .filter(since -> now.isAfter(since.plus(gapMax)))
                         .isPresent();
     }
 
     /** Returns when the leader must log a tick to show that the cluster is up, unless another entry comes first. */
-    Optional<Instant> nextHeartbeat(SeatState state, Instant previous) {
-        return state.neededSince()
+    Optional<Instant> nextHeartbeat(LibraryState state, Instant previous) {
+        return state.availabilityNeededSince()
                 .map(since -> since.isAfter(previous) ? since : previous)
                 .map(since -> since.plus(gapMax.dividedBy(TICKS_PER_GAP)));
     }

@@ -1,21 +1,21 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.EventCodec;
+import dlsms.core.model.Actor;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetentionEvent;
+import dlsms.core.model.Picture;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Decision;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.NamesEvent;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.RememberedRequest;
-import dlsms.core.storage.SeatRecords;
 import dlsms.core.storage.StateChange;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
@@ -36,8 +36,8 @@ import java.util.zip.CRC32C;
 final class PendingWrite {
 
     private final List<StateChange.EntryEvents> events = new ArrayList<>();
-    private final List<Reservation> forgotten = new ArrayList<>();
-    private final List<SeatEvent.MessagesChanged> messages = new ArrayList<>();
+    private final List<Reservation> evicted = new ArrayList<>();
+    private final List<LibraryEvent.MessagesChanged> messages = new ArrayList<>();
     private final SortedMap<ReservationId, Reservation> past = new TreeMap<>();
     private final SortedSet<ReservationId> deleted = new TreeSet<>();
     private final SortedSet<ReservationId> rewritten = new TreeSet<>();
@@ -50,14 +50,14 @@ final class PendingWrite {
         this.eventsHash = eventsHash;
     }
 
-    void happened(LogPosition position, long stampMicros, Actor actor, Decision decision) {
-        List<SeatEvent> outboxEvents = new ArrayList<>(decision.events().size());
-        for (SeatEvent event : decision.events()) {
+    void addDecision(LogPosition position, long stampMicros, Actor actor, Decision decision) {
+        List<LibraryEvent> outboxEvents = new ArrayList<>(decision.events().size());
+        for (LibraryEvent event : decision.events()) {
             if (event.isInOutbox()) {
                 outboxEvents.add(event);
-            } else if (event instanceof SeatEvent.MessagesChanged changed) {
+            } else if (event instanceof LibraryEvent.MessagesChanged changed) {
                 messages.add(changed);
-            } else if (event instanceof NamesEvent.TotalsAdded added) {
+            } else if (event instanceof NameRetentionEvent.TotalsAdded added) {
                 totals.addAll(added.totals());
             }
         }
@@ -67,17 +67,17 @@ final class PendingWrite {
         var entry =
                 StateChange.EntryEvents.of(outboxEvents, EventCodec.encode(position, stampMicros, actor, outboxEvents));
         events.add(entry);
-        eventsHash = rolled(eventsHash, entry.encoded());
-        for (SeatEvent event : outboxEvents) {
-            ended(event).ifPresent(reservation -> past.put(reservation.id(), reservation));
-            if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
+        eventsHash = rollHash(eventsHash, entry.encoded());
+        for (LibraryEvent event : outboxEvents) {
+            endedReservation(event).ifPresent(reservation -> past.put(reservation.id(), reservation));
+            if (event instanceof LibraryEvent.HistoryDropped(List<Reservation> dropped, int next)) {
                 drop(dropped);
-            } else if (event instanceof NamesEvent.NamesDropped dropped) {
+            } else if (event instanceof NameRetentionEvent.NamesDropped dropped) {
                 drop(dropped.records());
-            } else if (event instanceof SeatEvent.Changed changed
+            } else if (event instanceof LibraryEvent.Changed changed
                     && changed.after().isEmpty()
-                    && changed.record() instanceof Reservation gone) {
-                drop(List.of(gone));
+                    && changed.record() instanceof Reservation removed) {
+                drop(List.of(removed));
             }
         }
     }
@@ -85,13 +85,13 @@ final class PendingWrite {
     // Reservations that this batch deletes must not be written to the history.
     private void drop(List<Reservation> dropped) {
         dropped.forEach(reservation -> deleted.add(reservation.id()));
-        forgotten.removeIf(reservation -> deleted.contains(reservation.id()));
+        evicted.removeIf(reservation -> deleted.contains(reservation.id()));
     }
 
     /** Stores the content of an upload that the state now uses, and deletes whatever it no longer uses. */
-    void uploaded(Picture.Upload upload, Decision decision, Set<String> used) {
+    void addUpload(Picture.Upload upload, Decision decision, Set<String> used) {
         decision.events().stream()
-                .flatMap(event -> event.changed().flatMap(SeatEvent.Changed::before).stream())
+                .flatMap(event -> event.changed().flatMap(LibraryEvent.Changed::before).stream())
                 .map(before -> pictureOf(before).file())
                 .filter(file -> file.exists() && !used.contains(file.hash()))
                 .forEach(file -> pictures.put(file.hash(), Optional.empty()));
@@ -108,13 +108,13 @@ final class PendingWrite {
     }
 
     /** Records reservations that move from the state to the history. */
-    void forgot(List<Reservation> reservations) {
-        forgotten.addAll(reservations);
+    void addEvicted(List<Reservation> reservations) {
+        evicted.addAll(reservations);
         reservations.forEach(reservation -> past.put(reservation.id(), reservation));
     }
 
     /** Removes the room answers from a user's past reservations, whether they are on disk or in this batch. */
-    void eraseRoomAnswers(UserId user, SeatRecords records) {
+    void eraseRoomAnswers(UserId user, LibraryRecords records) {
         records.pastWithRoomAnswer(user).forEach(stored -> past.putIfAbsent(stored.id(), stored));
         for (Map.Entry<ReservationId, Reservation> each : past.entrySet()) {
             if (each.getValue().user().equals(user) && each.getValue().hasRoomAnswer()) {
@@ -125,19 +125,19 @@ final class PendingWrite {
     }
 
     /** Finds a past reservation as if this batch had already been written to disk. */
-    Optional<Reservation> past(ReservationId id, SeatRecords records) {
+    Optional<Reservation> past(ReservationId id, LibraryRecords records) {
         return deleted.contains(id)
                 ? Optional.empty()
                 : Optional.ofNullable(past.get(id)).or(() -> records.past(id));
     }
 
     /** Returns the batch to write to disk. */
-    StateChange change(
+    StateChange toStateChange(
             AppliedState applied,
             Map<Long, Optional<Instant>> calendarChanges,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        List<Reservation> toHistory = new ArrayList<>(forgotten);
+        List<Reservation> toHistory = new ArrayList<>(evicted);
         rewritten.stream().filter(id -> !deleted.contains(id)).map(past::get).forEach(toHistory::add);
         return new StateChange(
                 applied, events, toHistory, messages, totals, pictures, calendarChanges, requests, requestsKeptFrom);
@@ -153,15 +153,15 @@ final class PendingWrite {
 
     // Returns the reservation if the event cancels it or marks it as a no-show. Completed reservations are excluded,
     // because they move to the history a day later.
-    private static Optional<Reservation> ended(SeatEvent event) {
+    private static Optional<Reservation> endedReservation(LibraryEvent event) {
         return event.changed()
-                .map(SeatEvent.Changed::record)
+                .map(LibraryEvent.Changed::record)
                 .filter(record -> record instanceof Reservation reservation
-                        && !reservation.status().blocks())
+                        && !reservation.status().occupiesSeat())
                 .map(Reservation.class::cast);
     }
 
-    private static long rolled(long hash, byte[] encoded) {
+    private static long rollHash(long hash, byte[] encoded) {
         var crc = new CRC32C();
         crc.update(encoded, 0, encoded.length);
         long mixed = (hash ^ crc.getValue() ^ ((long) encoded.length << 32)) * 0x9E3779B97F4A7C15L;

@@ -1,19 +1,19 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,10 +52,10 @@ public final class PersonalNotices {
     /**
      * Like {@link #after(long)}, but includes the notices that are sent only as messages.
      *
-     * @param hearOfOwn selects the users who want messages about their own actions
+     * @param wantsOwnActions selects the users who want messages about their own actions
      */
-    public Batch forMessages(long index, Predicate<UserId> hearOfOwn) {
-        return after(index, Optional.of(hearOfOwn));
+    public Batch forMessages(long index, Predicate<UserId> wantsOwnActions) {
+        return after(index, Optional.of(wantsOwnActions));
     }
 
     /** @param forMessages empty to return only the notices shown on the website */
@@ -76,19 +76,19 @@ public final class PersonalNotices {
      */
     public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> forMessages) {
         List<PersonalNotice> notices = new ArrayList<>();
-        Map<Integer, PersonalNotice> ofLoans = LoanNotices.of(entry);
-        Set<WaitlistEntry> withdrawnAtOnce = offersWithdrawnAtOnce(entry);
+        Map<Integer, PersonalNotice> loanNotices = LoanNotices.of(entry);
+        Set<WaitlistEntry> withdrawnOffers = immediatelyWithdrawnOffers(entry);
         for (int i = 0; i < entry.events().size(); i++) {
             var id = new NoticeId(entry.position().index(), i + 1);
-            SeatEvent event = entry.events().get(i);
-            notice(entry, event, id, withdrawnAtOnce)
-                    .or(() -> forMessages.flatMap(hearOfOwn -> event.changed()
-                            .flatMap(changed ->
-                                    offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
+            LibraryEvent event = entry.events().get(i);
+            notice(entry, event, id, withdrawnOffers)
+                    .or(() -> forMessages.flatMap(wantsOwnActions -> event.changed()
+                            .flatMap(changed -> offerExpiredNotice(entry, changed, id)
+                                    .or(() -> ownActionNotice(entry, changed, id, wantsOwnActions)))))
                     .ifPresent(notices::add);
-            Optional.ofNullable(ofLoans.get(i))
+            Optional.ofNullable(loanNotices.get(i))
                     .filter(notice -> forMessages.isPresent()
-                            || notice.loan().orElseThrow().step().isOnPages())
+                            || notice.loan().orElseThrow().step().isShownOnPages())
                     .ifPresent(notices::add);
         }
         notices.addAll(RoomNotices.of(entry, forMessages.orElse(user -> false)));
@@ -99,53 +99,59 @@ public final class PersonalNotices {
     }
 
     private static Optional<PersonalNotice> notice(
-            OutboxEntry entry, SeatEvent event, NoticeId id, Set<WaitlistEntry> withdrawnAtOnce) {
+            OutboxEntry entry, LibraryEvent event, NoticeId id, Set<WaitlistEntry> withdrawnOffers) {
         return switch (event) {
-            case SeatEvent.WaiterNotified told ->
-                withdrawnAtOnce.contains(told.entry()) ? Optional.empty() : Optional.of(seatFree(entry, told, id));
-            case SeatEvent.Changed changed
+            case LibraryEvent.WaiterNotified notified ->
+                withdrawnOffers.contains(notified.entry())
+                        ? Optional.empty()
+                        : Optional.of(seatFreeNotice(entry, notified, id));
+            case LibraryEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
                 kind(changed, reservation, !entry.actor().user().equals(reservation.user()))
-                        .map(kind -> ofReservation(
-                                entry, reservation, followsWin(entry, id) ? PersonalNotice.Kind.DRAW_WON : kind, id));
-            case SeatEvent.Changed changed
-            when changed.record() instanceof DrawEntry drawn -> ofDraw(entry, changed.cause(), drawn, id);
-            case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
-            case SeatEvent.Changed changed
-            when changed.cause() == Cause.LENT_SEAT_CLOSED -> lentSeatClosed(entry, (Loan) changed.record(), id);
-            case SeatEvent.Changed changed
+                        .map(kind -> reservationNotice(
+                                entry,
+                                reservation,
+                                followsDrawWin(entry, id) ? PersonalNotice.Kind.DRAW_WON : kind,
+                                id));
+            case LibraryEvent.Changed changed
+            when changed.record() instanceof DrawEntry drawn -> drawNotice(entry, changed.cause(), drawn, id);
+            case LibraryEvent.Changed changed
+            when changed.cause() == Cause.NO_SHOW_COUNTED -> suspensionNotice(entry, changed, id);
+            case LibraryEvent.Changed changed
+            when changed.cause() == Cause.LENT_SEAT_CLOSED -> lentSeatClosedNotice(entry, (Loan) changed.record(), id);
+            case LibraryEvent.Changed changed
             when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
-                withdrawnAtOnce.contains(changed.before().orElseThrow())
+                withdrawnOffers.contains(changed.before().orElseThrow())
                         ? Optional.empty()
-                        : waitsOn(entry, changed, id);
-            case SeatEvent.Changed changed
+                        : offerWithdrawnNotice(entry, changed, id);
+            case LibraryEvent.Changed changed
             when changed.cause() == Cause.WAIT_CHANGED ->
-                Optional.of(ofWait(entry, changed, id, PersonalNotice.Kind.WAIT_CHANGED));
-            case SeatEvent.Changed changed
+                Optional.of(waitlistNotice(entry, changed, id, PersonalNotice.Kind.WAIT_CHANGED));
+            case LibraryEvent.Changed changed
             when changed.cause() == Cause.WAIT_HOPELESS ->
-                Optional.of(ofWait(
+                Optional.of(waitlistNotice(
                         entry,
                         changed,
                         id,
                         changed.after().isPresent()
                                 ? PersonalNotice.Kind.CLOSED_THEN
                                 : PersonalNotice.Kind.WAIT_ENDED));
-            case SeatEvent.Changed changed
-            when changed.cause() == Cause.WAITLIST_LEFT && isTakenOff(entry, (WaitlistEntry) changed.record()) ->
-                Optional.of(ofWait(entry, changed, id, PersonalNotice.Kind.TAKEN_OFF_WAITLIST));
-            case SeatEvent.Changed changed
-            when changed.record() instanceof User user -> account(entry, changed, user, id);
+            case LibraryEvent.Changed changed
+            when changed.cause() == Cause.WAITLIST_LEFT && isRemovedByOthers(entry, (WaitlistEntry) changed.record()) ->
+                Optional.of(waitlistNotice(entry, changed, id, PersonalNotice.Kind.TAKEN_OFF_WAITLIST));
+            case LibraryEvent.Changed changed
+            when changed.record() instanceof User user -> accountNotice(entry, changed, user, id);
             default -> Optional.empty();
         };
     }
 
-    private static boolean followsWin(OutboxEntry entry, NoticeId id) {
+    private static boolean followsDrawWin(OutboxEntry entry, NoticeId id) {
         return id.number() > 1
-                && entry.events().get(id.number() - 2) instanceof SeatEvent.Changed previous
+                && entry.events().get(id.number() - 2) instanceof LibraryEvent.Changed previous
                 && previous.cause() == Cause.DRAW_WON;
     }
 
-    private static Optional<PersonalNotice> ofDraw(OutboxEntry entry, Cause cause, DrawEntry drawn, NoticeId id) {
+    private static Optional<PersonalNotice> drawNotice(OutboxEntry entry, Cause cause, DrawEntry drawn, NoticeId id) {
         return switch (cause) {
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED, DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON ->
                 Optional.of(new PersonalNotice(
@@ -158,7 +164,7 @@ public final class PersonalNotices {
                         cause == Cause.DRAW_SKIPPED ? resumption(entry, drawn, id) : Optional.empty(),
                         Optional.empty(),
                         cause == Cause.DRAW_STOPPED ? "" : entry.actor().reason(),
-                        Optional.of(drawn.wish().slot()),
+                        Optional.of(drawn.criteria().slot()),
                         Optional.empty(),
                         drawn.area().branch(),
                         Optional.empty()));
@@ -171,29 +177,29 @@ public final class PersonalNotices {
         return entry.events().stream()
                 .skip(id.number())
                 .limit(1)
-                .flatMap(event -> event.changed().flatMap(SeatEvent.Changed::after).stream())
+                .flatMap(event -> event.changed().flatMap(LibraryEvent.Changed::after).stream())
                 .filter(next -> next instanceof DrawEntry && next.number() == skipped.number())
-                .map(next -> ((DrawEntry) next).wish().slot().start())
+                .map(next -> ((DrawEntry) next).criteria().slot().start())
                 .findFirst();
     }
 
-    private static PersonalNotice seatFree(OutboxEntry entry, SeatEvent.WaiterNotified told, NoticeId id) {
+    private static PersonalNotice seatFreeNotice(OutboxEntry entry, LibraryEvent.WaiterNotified notified, NoticeId id) {
         return new PersonalNotice(
                 id,
-                told.entry().user(),
+                notified.entry().user(),
                 PersonalNotice.Kind.SEAT_FREE,
                 entry.stamp(),
                 Optional.empty(),
-                Optional.of(told.seat()),
+                Optional.of(notified.seat()),
                 Optional.empty(),
-                Optional.of(told.entry().created()),
-                told.message(),
+                Optional.of(notified.entry().created()),
+                notified.message(),
                 Optional.empty(),
                 Optional.empty());
     }
 
     /** The seat's change precedes the events of its loans. */
-    private static Optional<PersonalNotice> lentSeatClosed(OutboxEntry entry, Loan loan, NoticeId id) {
+    private static Optional<PersonalNotice> lentSeatClosedNotice(OutboxEntry entry, Loan loan, NoticeId id) {
         return entry.events().subList(0, id.number()).reversed().stream()
                 .flatMap(event -> event.changed().stream())
                 .filter(changed -> changed.cause() == Cause.SEAT_CHANGED)
@@ -210,12 +216,12 @@ public final class PersonalNotices {
                             Optional.empty(),
                             Optional.empty(),
                             entry.actor().reason(),
-                            seat.closureAddedTo((Seat) changed.before().orElseThrow()),
+                            seat.closureAddedSince((Seat) changed.before().orElseThrow()),
                             Optional.empty());
                 });
     }
 
-    private static PersonalNotice ofReservation(
+    private static PersonalNotice reservationNotice(
             OutboxEntry entry, Reservation reservation, PersonalNotice.Kind kind, NoticeId id) {
         boolean endedByTime = switch (kind) {
             case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED -> true;
@@ -235,10 +241,10 @@ public final class PersonalNotices {
                 Optional.empty());
     }
 
-    private static Optional<PersonalNotice> account(
-            OutboxEntry entry, SeatEvent.Changed changed, User after, NoticeId id) {
+    private static Optional<PersonalNotice> accountNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, User after, NoticeId id) {
         boolean wasBlocked = changed.before()
-                .filter(before -> before instanceof User user && user.standing().blocked())
+                .filter(before -> before instanceof User user && user.details().isBlocked())
                 .isPresent();
         Optional<PersonalNotice.Kind> kind = switch (changed.cause()) {
             case PASSWORD_SET ->
@@ -247,7 +253,7 @@ public final class PersonalNotices {
                         : Optional.of(PersonalNotice.Kind.PASSWORD_SET);
             case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
             case USER_CHANGED, NO_SHOW_FORGIVEN -> {
-                if (wasBlocked != after.standing().blocked()) {
+                if (wasBlocked != after.details().isBlocked()) {
                     yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
                 }
                 yield liftsSuspension(entry, changed)
@@ -263,7 +269,7 @@ public final class PersonalNotices {
                 entry.stamp(),
                 Optional.empty(),
                 Optional.empty(),
-                found == PersonalNotice.Kind.ACCOUNT_ENDS ? after.life().ends() : Optional.empty(),
+                found == PersonalNotice.Kind.ACCOUNT_ENDS ? after.lifecycle().expiresAt() : Optional.empty(),
                 Optional.empty(),
                 entry.actor().reason(),
                 Optional.empty(),
@@ -271,17 +277,18 @@ public final class PersonalNotices {
     }
 
     /** Returns whether the change ends a suspension early, so that the user can reserve again. */
-    private static boolean liftsSuspension(OutboxEntry entry, SeatEvent.Changed changed) {
-        AccountStanding before = ((User) changed.before().orElseThrow()).standing();
-        AccountStanding after = ((User) changed.record()).standing();
-        return !after.blocked()
+    private static boolean liftsSuspension(OutboxEntry entry, LibraryEvent.Changed changed) {
+        AccountDetails before = ((User) changed.before().orElseThrow()).details();
+        AccountDetails after = ((User) changed.record()).details();
+        return !after.isBlocked()
                 && before.penalties().stream()
-                        .anyMatch(each -> each.suspension(entry.stamp()).isPresent()
+                        .anyMatch(each -> each.activeSuspensionEnd(entry.stamp())
+                                        .isPresent()
                                 && after.penalties(each.place()).pausedUntil().isEmpty());
     }
 
     private static Optional<PersonalNotice.Kind> kind(
-            SeatEvent.Changed changed, Reservation reservation, boolean byOthers) {
+            LibraryEvent.Changed changed, Reservation reservation, boolean byOthers) {
         return switch (changed.cause()) {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
@@ -294,14 +301,17 @@ public final class PersonalNotices {
             case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
                 Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
             case GUEST_CONFIRMED ->
-                RoomNotices.completes(changed) ? Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED) : Optional.empty();
+                RoomNotices.isLastConfirmation(changed)
+                        ? Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED)
+                        : Optional.empty();
             case RESERVED -> byOthers ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
             case PARTY_CHANGED ->
                 byOthers && changesPending(changed) ? Optional.of(PersonalNotice.Kind.CHANGED) : Optional.empty();
             case CANCELLED -> byOthers ? Optional.of(PersonalNotice.Kind.CANCELLED) : Optional.empty();
             case EXTENDED, SHORTENED, ENDED -> {
-                PersonalNotice.Kind kind =
-                        reservation.status().blocks() ? PersonalNotice.Kind.CHANGED : PersonalNotice.Kind.CANCELLED;
+                PersonalNotice.Kind kind = reservation.status().occupiesSeat()
+                        ? PersonalNotice.Kind.CHANGED
+                        : PersonalNotice.Kind.CANCELLED;
                 yield byOthers ? Optional.of(kind) : Optional.empty();
             }
             // A move produces two events. Use the new reservation's event, which has the new seat.
@@ -311,13 +321,14 @@ public final class PersonalNotices {
         };
     }
 
-    private static boolean changesPending(SeatEvent.Changed changed) {
+    private static boolean changesPending(LibraryEvent.Changed changed) {
         return ((Reservation) changed.before().orElseThrow()).isPending()
                 != ((Reservation) changed.record()).isPending();
     }
 
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
-    private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
+    private static Optional<PersonalNotice> offerExpiredNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
         if (changed.cause() != Cause.OFFER_OVER) {
             return Optional.empty();
         }
@@ -342,17 +353,17 @@ public final class PersonalNotices {
      * Returns the notice of a user's own change to a reservation. A check-in counts as the user's own action,
      * regardless of who recorded it.
      */
-    private static Optional<PersonalNotice> own(
-            OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, Predicate<UserId> hearOfOwn) {
+    private static Optional<PersonalNotice> ownActionNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id, Predicate<UserId> wantsOwnActions) {
         boolean isCheckIn = changed.cause() == Cause.CHECKED_IN || changed.cause() == Cause.SAT_DOWN;
         return changed.record() instanceof Reservation reservation
                         && (isCheckIn || entry.actor().user().equals(reservation.user()))
-                        && hearOfOwn.test(reservation.user())
-                ? ownKind(changed).map(kind -> ofReservation(entry, reservation, kind, id))
+                        && wantsOwnActions.test(reservation.user())
+                ? ownActionKind(changed).map(kind -> reservationNotice(entry, reservation, kind, id))
                 : Optional.empty();
     }
 
-    private static Optional<PersonalNotice.Kind> ownKind(SeatEvent.Changed changed) {
+    private static Optional<PersonalNotice.Kind> ownActionKind(LibraryEvent.Changed changed) {
         return switch (changed.cause()) {
             case RESERVED -> Optional.of(PersonalNotice.Kind.OWN_RESERVED);
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
@@ -363,7 +374,7 @@ public final class PersonalNotices {
             // A check-out before the start cancels the reservation.
             case ENDED ->
                 Optional.of(
-                        ((Reservation) changed.record()).status().blocks()
+                        ((Reservation) changed.record()).status().occupiesSeat()
                                 ? PersonalNotice.Kind.OWN_CHECKED_OUT
                                 : PersonalNotice.Kind.OWN_CANCELLED);
             // The new reservation replaces the old reservation's calendar event.
@@ -377,7 +388,8 @@ public final class PersonalNotices {
      * Returns the notice that an offer was withdrawn and the user is waiting again. An expired offer needs no such
      * notice, because the user knew its deadline.
      */
-    private static Optional<PersonalNotice> waitsOn(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
+    private static Optional<PersonalNotice> offerWithdrawnNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
         var before = (WaitlistEntry) changed.before().orElseThrow();
         var after = (WaitlistEntry) changed.record();
         boolean losesOffer =
@@ -411,13 +423,13 @@ public final class PersonalNotices {
     }
 
     /** Returns the offers that one log entry both makes and withdraws. Their users need not hear of them. */
-    private static Set<WaitlistEntry> offersWithdrawnAtOnce(OutboxEntry entry) {
+    private static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
         Set<WaitlistEntry> made = new LinkedHashSet<>();
         Set<WaitlistEntry> withdrawn = new LinkedHashSet<>();
-        for (SeatEvent event : entry.events()) {
-            if (event instanceof SeatEvent.WaiterNotified told) {
-                made.add(told.entry());
-            } else if (event instanceof SeatEvent.Changed changed
+        for (LibraryEvent event : entry.events()) {
+            if (event instanceof LibraryEvent.WaiterNotified notified) {
+                made.add(notified.entry());
+            } else if (event instanceof LibraryEvent.Changed changed
                     && changed.cause() == Cause.OFFER_WITHDRAWN
                     && changed.before().orElseThrow() instanceof WaitlistEntry offered
                     && made.contains(offered)) {
@@ -427,47 +439,50 @@ public final class PersonalNotices {
         return withdrawn;
     }
 
-    private static boolean isTakenOff(OutboxEntry entry, WaitlistEntry waited) {
-        return waited.notified().isEmpty() && !entry.actor().user().equals(waited.user());
+    private static boolean isRemovedByOthers(OutboxEntry entry, WaitlistEntry waitlistEntry) {
+        return waitlistEntry.notified().isEmpty() && !entry.actor().user().equals(waitlistEntry.user());
     }
 
-    private static PersonalNotice ofWait(
-            OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, PersonalNotice.Kind kind) {
-        var waited = (WaitlistEntry) changed.record();
+    private static PersonalNotice waitlistNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id, PersonalNotice.Kind kind) {
+        var waitlistEntry = (WaitlistEntry) changed.record();
         return new PersonalNotice(
                 id,
-                waited.user(),
+                waitlistEntry.user(),
                 kind,
                 entry.stamp(),
                 Optional.empty(),
-                waited.seat(),
+                waitlistEntry.seat(),
                 Optional.empty(),
                 Optional.empty(),
                 entry.actor().reason(),
-                waited.desired().map(from -> new Slot(from, waited.end().orElse(from))),
+                waitlistEntry
+                        .desired()
+                        .map(from -> new Slot(from, waitlistEntry.end().orElse(from))),
                 Optional.empty());
     }
 
-    private static Optional<PersonalNotice> paused(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
-        AccountStanding before = ((User) changed.before().orElseThrow()).standing();
+    private static Optional<PersonalNotice> suspensionNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
+        AccountDetails before = ((User) changed.before().orElseThrow()).details();
         var user = (User) changed.record();
-        return user.standing().penalties().stream()
-                .filter(each -> each.suspension(entry.stamp()).isPresent()
+        return user.details().penalties().stream()
+                .filter(each -> each.activeSuspensionEnd(entry.stamp()).isPresent()
                         && !each.pausedUntil()
                                 .equals(before.penalties(each.place()).pausedUntil()))
                 .findFirst()
-                .map(begun -> new PersonalNotice(
+                .map(penalties -> new PersonalNotice(
                         id,
                         user.id(),
-                        begun.isLocal() ? PersonalNotice.Kind.PAUSED_HERE : PersonalNotice.Kind.PAUSED,
+                        penalties.isLocal() ? PersonalNotice.Kind.PAUSED_HERE : PersonalNotice.Kind.PAUSED,
                         entry.stamp(),
                         Optional.empty(),
                         Optional.empty(),
-                        begun.pausedUntil(),
+                        penalties.pausedUntil(),
                         Optional.empty(),
-                        begun.place().area().isEmpty()
-                                ? begun.place().branch()
-                                : begun.place().area(),
+                        penalties.place().area().isEmpty()
+                                ? penalties.place().branch()
+                                : penalties.place().area(),
                         Optional.empty(),
                         Optional.empty()));
     }

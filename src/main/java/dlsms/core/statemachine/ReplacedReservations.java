@@ -1,10 +1,10 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.ReservationId;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.ReservationId;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,8 +18,8 @@ final class ReplacedReservations {
 
     ReplacedReservations(OutboxEntry entry) {
         Map<ReservationId, ReservationId> latestByOrigin = new HashMap<>();
-        for (SeatEvent event : entry.events()) {
-            if (event instanceof SeatEvent.Changed changed && changed.record() instanceof Reservation reservation) {
+        for (LibraryEvent event : entry.events()) {
+            if (event instanceof LibraryEvent.Changed changed && changed.record() instanceof Reservation reservation) {
                 ReservationId previous = latestByOrigin.put(reservation.stayId(), reservation.id());
                 if (previous != null && changed.before().isEmpty()) {
                     bySuccessor.put(reservation.id(), previous);

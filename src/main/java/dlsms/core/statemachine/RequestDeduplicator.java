@@ -2,13 +2,13 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.CommandIdentity;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.LatestTimeReset;
+import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.RememberedRequest;
-import dlsms.core.storage.SeatRecords;
 import dlsms.engine.hash.Sha256;
 import dlsms.engine.raft.LogPosition;
 import java.nio.ByteBuffer;
@@ -29,14 +29,14 @@ import java.util.function.Supplier;
  */
 final class RequestDeduplicator {
 
-    static final long SECONDS_KEPT = 86_400;
+    static final long RETENTION_SECONDS = 86_400;
 
     /** The maximum number of remembered requests, at about 20 bytes of memory each. Further requests are refused. */
     static final int REQUEST_IDS_MAX = 4_000_000;
 
     private static final int COMMAND_HASH_BYTES = 16;
 
-    private final SeatRecords records;
+    private final LibraryRecords records;
     private final int max;
     private final RequestTable table = new RequestTable();
     private final MessageDigest sha256 = Sha256.digest();
@@ -44,31 +44,31 @@ final class RequestDeduplicator {
     // The requests that have been applied but not yet written to disk, by log index.
     private final SortedMap<Long, RememberedRequest> unwritten = new TreeMap<>();
 
-    RequestDeduplicator(SeatRecords records, int max) {
+    RequestDeduplicator(LibraryRecords records, int max) {
         this.records = records;
         this.max = max;
     }
 
     /** Records that the state's time was set back. Existing requests' time stamps are capped at the new time. */
-    void timeSetBack(LatestTimeReset setBack) {
-        table.timeSetBack(setBack);
+    void onTimeSetBack(LatestTimeReset setBack) {
+        table.onTimeSetBack(setBack);
     }
 
     /** Loads the remembered requests from disk, except those that have expired by {@code nowMicros}. */
     void load(long nowMicros) {
         records.loadRequests(table::add);
-        table.forget(nowMicros, SECONDS_KEPT);
+        table.expire(nowMicros, RETENTION_SECONDS);
     }
 
     /**
      * Runs {@code apply}, unless the request is a duplicate. Refuses a request id that was used for another command.
-     * Time stamps must never decrease, except after {@link #timeSetBack}.
+     * Time stamps must never decrease, except after {@link #onTimeSetBack}.
      *
      * @param encoded the request as stored in the log
      */
-    SeatAnswer once(
-            Request request, byte[] encoded, LogPosition position, long stampMicros, Supplier<SeatAnswer> apply) {
-        table.forget(stampMicros, SECONDS_KEPT);
+    CommandAnswer applyOnce(
+            Request request, byte[] encoded, LogPosition position, long stampMicros, Supplier<CommandAnswer> apply) {
+        table.expire(stampMicros, RETENTION_SECONDS);
         int actor = request.actor().user().value();
         int hash = hash(actor, request.requestId());
         byte[] commandHash = commandHash(encoded, request);
@@ -76,13 +76,13 @@ final class RequestDeduplicator {
         if (first.isPresent()) {
             RememberedRequest before = first.get();
             return hasCommand(before, commandHash) || hasInput(before, request.inputHash())
-                    ? SeatAnswer.decode(before.answer())
-                    : new SeatAnswer(Refusal.REQUEST_ID_REUSED.rejected(), position);
+                    ? CommandAnswer.decode(before.answer())
+                    : new CommandAnswer(Refusal.REQUEST_ID_REUSED.rejected(), position);
         }
         if (table.size() >= max) {
-            return new SeatAnswer(Refusal.limitReached("requestIdsMax", max), position);
+            return new CommandAnswer(Refusal.limitReached("requestIdsMax", max), position);
         }
-        SeatAnswer answer = apply.get();
+        CommandAnswer answer = apply.get();
         var user = request.actor().user();
         unwritten.put(
                 position.index(),
@@ -95,23 +95,23 @@ final class RequestDeduplicator {
     /**
      * Expires old answers whenever names are deleted, even without new requests, because answers contain personal data.
      */
-    void applied(SeatCommand command, long stampMicros) {
-        if (command instanceof NamesCommand.DropNames) {
-            table.forget(stampMicros, SECONDS_KEPT);
+    void onApplied(LibraryCommand command, long stampMicros) {
+        if (command instanceof NameRetentionCommand.DropNames) {
+            table.expire(stampMicros, RETENTION_SECONDS);
         }
     }
 
     /** Returns the stored answer for this user and request id, if it has not expired. */
-    Optional<SeatAnswer> answerTo(UserId user, String requestId) {
+    Optional<CommandAnswer> answerTo(UserId user, String requestId) {
         return find(hash(user.value(), requestId), user.value(), requestId)
-                .map(request -> SeatAnswer.decode(request.answer()));
+                .map(request -> CommandAnswer.decode(request.answer()));
     }
 
     /** Like {@link #answerTo(UserId, String)}, but only if the request had this input hash. */
-    Optional<SeatAnswer> answerTo(UserId user, String requestId, String inputHash) {
+    Optional<CommandAnswer> answerTo(UserId user, String requestId, String inputHash) {
         return find(hash(user.value(), requestId), user.value(), requestId)
                 .filter(request -> hasInput(request, inputHash))
-                .map(request -> SeatAnswer.decode(request.answer()));
+                .map(request -> CommandAnswer.decode(request.answer()));
     }
 
     private static boolean hasCommand(RememberedRequest request, byte[] commandHash) {
@@ -125,15 +125,15 @@ final class RequestDeduplicator {
     }
 
     private Optional<RememberedRequest> find(int hash, int actor, String requestId) {
-        OptionalLong found = table.find(hash, index -> isOf(at(index), actor, requestId));
-        return found.isPresent() ? Optional.of(at(found.getAsLong())) : Optional.empty();
+        OptionalLong found = table.find(hash, index -> matches(requestAt(index), actor, requestId));
+        return found.isPresent() ? Optional.of(requestAt(found.getAsLong())) : Optional.empty();
     }
 
-    private static boolean isOf(RememberedRequest request, int actor, String requestId) {
+    private static boolean matches(RememberedRequest request, int actor, String requestId) {
         return request.actor().value() == actor && request.requestId().equals(requestId);
     }
 
-    private RememberedRequest at(long index) {
+    private RememberedRequest requestAt(long index) {
         RememberedRequest request = unwritten.get(index);
         return request != null
                 ? request
@@ -147,13 +147,13 @@ final class RequestDeduplicator {
     }
 
     /** Marks the requests returned by {@link #unwritten} as written to disk. */
-    void written() {
+    void markWritten() {
         unwritten.clear();
     }
 
-    /** Returns the index of the oldest remembered request, or {@code none} if there is none. */
-    long keptFrom(long none) {
-        return table.oldestIndex().orElse(none);
+    /** Returns the index of the oldest remembered request, or {@code fallback} if there is none. */
+    long oldestIndexOr(long fallback) {
+        return table.oldestIndex().orElse(fallback);
     }
 
     // Uses SHA-256 so that callers cannot choose colliding ids, which would make every lookup slow.

@@ -28,7 +28,7 @@ final class RequestTable {
     private LatestTimeReset setBack = LatestTimeReset.NEVER;
 
     // The hash table, with linear probing and twice the ring's size. Each element is a ring slot plus 1, or 0 if empty.
-    private int[] places = new int[2 * SLOTS_MIN];
+    private int[] buckets = new int[2 * SLOTS_MIN];
 
     int size() {
         return size;
@@ -40,11 +40,11 @@ final class RequestTable {
     }
 
     /** Caps existing requests' time stamps at the new time, so that they are not retained for too long. */
-    void timeSetBack(LatestTimeReset newest) {
+    void onTimeSetBack(LatestTimeReset newest) {
         setBack = newest;
     }
 
-    /** Adds a request. Indexes must increase, and stamps must not decrease except after {@link #timeSetBack}. */
+    /** Adds a request. Indexes must increase, and stamps must not decrease except after {@link #onTimeSetBack}. */
     void add(int hash, long index, long stampMicros) {
         if (size == hashes.length) {
             grow();
@@ -55,13 +55,13 @@ final class RequestTable {
         seconds[slot] = (int) second(stampMicros);
         size += 1;
         newestIndex = index;
-        place(slot);
+        addToTable(slot);
     }
 
     /** Returns the log index of the request that has this hash and whose index satisfies {@code matches}. */
     OptionalLong find(int hash, LongPredicate matches) {
-        for (int place = home(hash); places[place] != 0; place = next(place)) {
-            int slot = places[place] - 1;
+        for (int bucket = homeBucket(hash); buckets[bucket] != 0; bucket = next(bucket)) {
+            int slot = buckets[bucket] - 1;
             if (hashes[slot] == hash && matches.test(index(slot))) {
                 return OptionalLong.of(index(slot));
             }
@@ -69,9 +69,12 @@ final class RequestTable {
         return OptionalLong.empty();
     }
 
-    /** Removes the requests stamped {@code secondsKept} or more before {@code nowMicros}, compared in whole seconds. */
-    void forget(long nowMicros, long secondsKept) {
-        while (size > 0 && second(nowMicros) - headSecond() >= secondsKept) {
+    /**
+     * Removes the requests stamped {@code retentionSeconds} or more before {@code nowMicros}, compared in whole
+     * seconds.
+     */
+    void expire(long nowMicros, long retentionSeconds) {
+        while (size > 0 && second(nowMicros) - headSecond() >= retentionSeconds) {
             removeFromTable(head);
             head = (head + 1) & (hashes.length - 1);
             size -= 1;
@@ -92,51 +95,51 @@ final class RequestTable {
         return newestIndex - Integer.toUnsignedLong((int) newestIndex - indexes[slot]);
     }
 
-    private void place(int slot) {
-        int place = home(hashes[slot]);
-        while (places[place] != 0) {
-            place = next(place);
+    private void addToTable(int slot) {
+        int bucket = homeBucket(hashes[slot]);
+        while (buckets[bucket] != 0) {
+            bucket = next(bucket);
         }
-        places[place] = slot + 1;
+        buckets[bucket] = slot + 1;
     }
 
     private void removeFromTable(int slot) {
-        int hole = home(hashes[slot]);
-        while (places[hole] != slot + 1) {
+        int hole = homeBucket(hashes[slot]);
+        while (buckets[hole] != slot + 1) {
             hole = next(hole);
         }
         // Backward-shift deletion: move each following element into the hole if its probe sequence passes the hole.
-        for (int place = next(hole); places[place] != 0; place = next(place)) {
-            int distanceFromHome = (place - home(hashes[places[place] - 1])) & (places.length - 1);
-            int distanceFromHole = (place - hole) & (places.length - 1);
+        for (int bucket = next(hole); buckets[bucket] != 0; bucket = next(bucket)) {
+            int distanceFromHome = (bucket - homeBucket(hashes[buckets[bucket] - 1])) & (buckets.length - 1);
+            int distanceFromHole = (bucket - hole) & (buckets.length - 1);
             if (distanceFromHome >= distanceFromHole) {
-                places[hole] = places[place];
-                hole = place;
+                buckets[hole] = buckets[bucket];
+                hole = bucket;
             }
         }
-        places[hole] = 0;
+        buckets[hole] = 0;
     }
 
-    private int home(int hash) {
-        return hash & (places.length - 1);
+    private int homeBucket(int hash) {
+        return hash & (buckets.length - 1);
     }
 
-    private int next(int place) {
-        return (place + 1) & (places.length - 1);
+    private int next(int bucket) {
+        return (bucket + 1) & (buckets.length - 1);
     }
 
     private void grow() {
-        hashes = unrolled(hashes);
-        indexes = unrolled(indexes);
-        seconds = unrolled(seconds);
+        hashes = growRing(hashes);
+        indexes = growRing(indexes);
+        seconds = growRing(seconds);
         head = 0;
-        places = new int[2 * hashes.length];
+        buckets = new int[2 * hashes.length];
         for (int slot = 0; slot < size; slot++) {
-            place(slot);
+            addToTable(slot);
         }
     }
 
-    private int[] unrolled(int[] ring) {
+    private int[] growRing(int[] ring) {
         int[] larger = Arrays.copyOfRange(ring, head, head + 2 * ring.length);
         System.arraycopy(ring, 0, larger, ring.length - head, head);
         return larger;

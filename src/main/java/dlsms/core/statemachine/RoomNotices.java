@@ -1,16 +1,16 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.PersonalNotice.Kind;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Party;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.UserId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -28,11 +28,11 @@ final class RoomNotices {
         this.entry = entry;
     }
 
-    /** @param hearOfOwn selects the guests who want messages about their own answers */
-    static List<PersonalNotice> of(OutboxEntry entry, Predicate<UserId> hearOfOwn) {
-        List<SeatEvent.Changed> rooms = new ArrayList<>();
-        for (SeatEvent event : entry.events()) {
-            if (event instanceof SeatEvent.Changed changed && concernsParty(changed)) {
+    /** @param wantsOwnActions selects the guests who want messages about their own answers */
+    static List<PersonalNotice> of(OutboxEntry entry, Predicate<UserId> wantsOwnActions) {
+        List<LibraryEvent.Changed> rooms = new ArrayList<>();
+        for (LibraryEvent event : entry.events()) {
+            if (event instanceof LibraryEvent.Changed changed && concernsParty(changed)) {
                 rooms.add(changed);
             }
         }
@@ -41,16 +41,16 @@ final class RoomNotices {
         rooms.forEach(derived::addInvitations);
         rooms.forEach(derived::addChanges);
         rooms.forEach(derived::addApprovalRequest);
-        rooms.forEach(changed -> derived.addOwnAnswer(changed, hearOfOwn));
+        rooms.forEach(changed -> derived.addOwnAnswer(changed, wantsOwnActions));
         return derived.notices;
     }
 
-    private static boolean concernsParty(SeatEvent.Changed changed) {
+    private static boolean concernsParty(LibraryEvent.Changed changed) {
         return changed.record() instanceof Reservation reservation
                 && (!reservation.party().equals(Party.NONE) || changed.cause() == Cause.PARTY_CHANGED);
     }
 
-    private void addInvitations(SeatEvent.Changed changed) {
+    private void addInvitations(LibraryEvent.Changed changed) {
         var after = (Reservation) changed.record();
         List<UserId> now = expectedGuests(after);
         switch (changed.cause()) {
@@ -83,10 +83,10 @@ final class RoomNotices {
 
     private void invite(List<UserId> guests, Reservation room) {
         String host = isByHost(room) ? entry.actor().name() : "";
-        guests.forEach(guest -> notices.add(next(guest, Kind.INVITED, room).because(host)));
+        guests.forEach(guest -> notices.add(newNotice(guest, Kind.INVITED, room).withReason(host)));
     }
 
-    private void addChanges(SeatEvent.Changed changed) {
+    private void addChanges(LibraryEvent.Changed changed) {
         var after = (Reservation) changed.record();
         switch (changed.cause()) {
             case RESERVED, MOVED, UNDONE, CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> {}
@@ -100,12 +100,13 @@ final class RoomNotices {
     }
 
     private void addChanges(Reservation before, Reservation after) {
-        if (!after.status().blocks()) {
+        if (!after.status().occupiesSeat()) {
             add(expectedGuests(after), Kind.MEETING_CANCELLED, after);
         } else if (!after.slot().equals(before.slot())) {
             boolean isCheckOut = !after.status().isOpen() && isByHost(after);
             add(isCheckOut ? List.of() : expectedGuests(after), Kind.MEETING_CHANGED, after);
-        } else if (after.status() == Reservation.Status.CONFIRMED && !awaitsTheSame(before.party(), after.party())) {
+        } else if (after.status() == Reservation.Status.CONFIRMED
+                && !hasSamePendingSteps(before.party(), after.party())) {
             add(
                     without(
                             after.party().confirmedGuests(),
@@ -115,15 +116,15 @@ final class RoomNotices {
         }
     }
 
-    private static boolean awaitsTheSame(Party one, Party other) {
+    private static boolean hasSamePendingSteps(Party one, Party other) {
         return one.confirmBy().isPresent() == other.confirmBy().isPresent()
                 && one.approveBy().isPresent() == other.approveBy().isPresent();
     }
 
-    private void addApprovalRequest(SeatEvent.Changed changed) {
+    private void addApprovalRequest(LibraryEvent.Changed changed) {
         var room = (Reservation) changed.record();
         if (changed.before().isEmpty() && room.awaitsApproval() && !isRequested(room)) {
-            notices.add(next(Actor.SYSTEM.user(), Kind.APPROVAL_REQUESTED, room));
+            notices.add(newNotice(Actor.SYSTEM.user(), Kind.APPROVAL_REQUESTED, room));
         }
     }
 
@@ -135,7 +136,7 @@ final class RoomNotices {
                 .anyMatch(other -> other.isInSeriesWith(room) && other.seat().equals(room.seat()));
     }
 
-    private void addOwnAnswer(SeatEvent.Changed changed, Predicate<UserId> hearOfOwn) {
+    private void addOwnAnswer(LibraryEvent.Changed changed, Predicate<UserId> wantsOwnActions) {
         if (changed.cause() != Cause.GUEST_CONFIRMED && changed.cause() != Cause.GUEST_DECLINED) {
             return;
         }
@@ -143,15 +144,15 @@ final class RoomNotices {
         List<UserId> now = after.party().confirmedGuests();
         List<UserId> before =
                 ((Reservation) changed.before().orElseThrow()).party().confirmedGuests();
-        add(without(now, before).stream().filter(hearOfOwn).toList(), Kind.OWN_ACCEPTED, after);
-        add(without(before, now).stream().filter(hearOfOwn).toList(), Kind.OWN_DECLINED, after);
+        add(without(now, before).stream().filter(wantsOwnActions).toList(), Kind.OWN_ACCEPTED, after);
+        add(without(before, now).stream().filter(wantsOwnActions).toList(), Kind.OWN_DECLINED, after);
     }
 
     private void add(List<UserId> users, Kind kind, Reservation room) {
-        users.forEach(user -> notices.add(next(user, kind, room)));
+        users.forEach(user -> notices.add(newNotice(user, kind, room)));
     }
 
-    private PersonalNotice next(UserId user, Kind kind, Reservation room) {
+    private PersonalNotice newNotice(UserId user, Kind kind, Reservation room) {
         var id = new NoticeId(entry.position().index(), entry.events().size() + notices.size() + 1);
         return PersonalNotice.of(id, user, kind, entry.stamp(), room);
     }
@@ -172,7 +173,7 @@ final class RoomNotices {
     }
 
     /** Returns whether a guest's confirmation was the last one that the reservation needed. */
-    static boolean completes(SeatEvent.Changed confirmed) {
+    static boolean isLastConfirmation(LibraryEvent.Changed confirmed) {
         return ((Reservation) confirmed.before().orElseThrow())
                         .party()
                         .confirmBy()

@@ -1,24 +1,24 @@
 package dlsms.core.storage;
 
-import dlsms.core.codec.Levels;
-import dlsms.core.seat.KeptNames;
-import dlsms.core.seat.UpgradeHold;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.state.Retention;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.codec.LevelCodec;
+import dlsms.core.model.NameRetention;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.state.Retention;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Micros;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.AppliedRecord;
 import java.util.Optional;
 
 /** Encodes an {@link AppliedState} for the disk. */
-final class AppliedRecords {
+public final class AppliedRecords {
 
     private AppliedRecords() {}
 
     /** Reads the newest applied state. */
-    static AppliedState read(RocksFolder database) {
+    public static AppliedState read(RocksFolder database) {
         return decode(database.get(ColumnFamily.META, MetaKey.APPLIED));
     }
 
@@ -43,8 +43,8 @@ final class AppliedRecords {
                 new Retention(
                         record.getRetentionDays(),
                         Math.max(1, record.getNextKeptReservationId()),
-                        new KeptNames(record.getKeepNamesDays(), Micros.toInstant(record.getNamesDroppedBefore()))),
-                Levels.decode(record.getLevel()),
+                        new NameRetention(record.getKeepNamesDays(), Micros.toInstant(record.getNamesDroppedBefore()))),
+                LevelCodec.decode(record.getLevel()),
                 UpgradeHold.decode(record.getUpgradeHold()),
                 new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()),
                 Micros.toInstant(record.getOutageEnd()),
@@ -55,18 +55,18 @@ final class AppliedRecords {
      * Frames the record so that a level 0 release rejects it if the cluster's level is above 0. Such a release would
      * otherwise ignore the level and diverge from the other nodes.
      */
-    static byte[] framed(AppliedRecord record) {
+    public static byte[] encodeFramed(AppliedRecord record) {
         // A level that this release doesn't know is above 0 too.
         boolean isLevelStored = Level.of(record.getLevel())
                 .map(level -> level.has(Behaviour.STORED_LEVEL))
                 .orElse(true);
         return isLevelStored
-                ? Frame.wrapBeyondFirstRelease(MetaKey.APPLIED, record.toByteArray())
+                ? Frame.wrapAboveLevelZero(MetaKey.APPLIED, record.toByteArray())
                 : Frame.wrap(MetaKey.APPLIED, record.toByteArray());
     }
 
-    static byte[] framed(AppliedState applied) {
-        return framed(encode(applied));
+    static byte[] encodeFramed(AppliedState applied) {
+        return encodeFramed(encode(applied));
     }
 
     static AppliedRecord encode(AppliedState applied) {
@@ -80,11 +80,11 @@ final class AppliedRecords {
                 .setLastReservationId(applied.lastIds().reservation())
                 .setLastWaitlistId(applied.lastIds().waitlist())
                 .setRetentionDays(applied.retention().days())
-                .setNextKeptReservationId(applied.retention().next())
+                .setNextKeptReservationId(applied.retention().oldestKept())
                 .setKeepNamesDays(applied.retention().names().days())
                 .setNamesDroppedBefore(Micros.of(applied.retention().names().droppedBefore()))
                 .setLevel(applied.level().number())
-                .setUpgradeHold(applied.upgradeHold().encoded())
+                .setUpgradeHold(applied.upgradeHold().encode())
                 .setSetBackIndex(applied.setBack().index())
                 .setSetBackStamp(applied.setBack().stampMicros())
                 .setOutageEnd(Micros.of(applied.outageEnd()))

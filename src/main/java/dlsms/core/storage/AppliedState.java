@@ -1,9 +1,9 @@
 package dlsms.core.storage;
 
-import dlsms.core.seat.UpgradeHold;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.state.Retention;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.state.Retention;
+import dlsms.core.model.value.Level;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
 
@@ -52,6 +52,6 @@ public record AppliedState(
 
     /** Creates a state whose history is kept forever. */
     public AppliedState(LogPosition position, long stampMicros, long eventsHash, LastIds lastIds) {
-        this(position, stampMicros, eventsHash, lastIds, Retention.FOR_EVER);
+        this(position, stampMicros, eventsHash, lastIds, Retention.FOREVER);
     }
 }

@@ -4,15 +4,15 @@ import dlsms.core.codec.CorruptDataException;
 import java.nio.ByteBuffer;
 
 /** Encodes non-negative numbers as big-endian keys, so that the keys sort in numeric order. */
-final class BigEndianKeys {
+public final class BigEndianKeys {
 
     private BigEndianKeys() {}
 
-    static byte[] ofIndex(long index) {
+    public static byte[] ofIndex(long index) {
         return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     }
 
-    static byte[] ofNumber(int number) {
+    public static byte[] ofNumber(int number) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }
 

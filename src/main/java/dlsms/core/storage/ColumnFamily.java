@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** RocksDB's column families. Their names are stored on disk. */
-enum ColumnFamily {
+public enum ColumnFamily {
     /** Metadata and small collections of records; see {@link MetaKey}. */
     META("meta", 1, 2, false),
     /** Maps an index to its log entry. */
@@ -50,7 +50,7 @@ enum ColumnFamily {
     }
 
     /** Returns the column family with this number, if a snapshot may contain it. */
-    static Optional<ColumnFamily> ofState(byte wireNumber) {
+    static Optional<ColumnFamily> fromWireNumber(byte wireNumber) {
         return STATE.stream()
                 .filter(family -> family.wireNumber() == wireNumber)
                 .findFirst();
@@ -79,7 +79,7 @@ enum ColumnFamily {
      * took a quarter of a node's CPU time, nearly five times as much as with this value. The log compacts earlier: its
      * tables hardly overlap, and only tables in the lower levels can be deleted as whole files.
      */
-    int newTablesMerged() {
+    int compactionTrigger() {
         return this == LOG ? 4 : 12;
     }
 }

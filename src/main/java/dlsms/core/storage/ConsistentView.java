@@ -1,7 +1,7 @@
 package dlsms.core.storage;
 
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
 import dlsms.wire.command.ClusterRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,14 +17,14 @@ import java.util.function.Consumer;
  */
 public final class ConsistentView implements AutoCloseable {
 
-    private final ReadView moment;
+    private final ReadView view;
     private final AppliedState applied;
-    private final Optional<String> cluster;
+    private final Optional<String> clusterId;
 
-    private ConsistentView(ReadView moment) {
-        this.moment = moment;
-        this.applied = AppliedRecords.decode(moment.get(ColumnFamily.META, MetaKey.APPLIED));
-        this.cluster = moment.get(ColumnFamily.META, MetaKey.CLUSTER)
+    private ConsistentView(ReadView view) {
+        this.view = view;
+        this.applied = AppliedRecords.decode(view.get(ColumnFamily.META, MetaKey.APPLIED));
+        this.clusterId = view.get(ColumnFamily.META, MetaKey.CLUSTER)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()))
                 .map(ClusterRecord::getClusterId);
     }
@@ -35,15 +35,15 @@ public final class ConsistentView implements AutoCloseable {
      * @throws IllegalStateException if {@link RocksSnapshots#READERS_MAX} views are open
      */
     public static ConsistentView open(RocksDatabase database) {
-        return database.watched(() -> openNow(database));
+        return database.reportingCorruption(() -> openNow(database));
     }
 
     private static ConsistentView openNow(RocksDatabase database) {
-        ReadView moment = ReadView.now(database);
+        ReadView view = ReadView.open(database);
         try {
-            return new ConsistentView(moment);
+            return new ConsistentView(view);
         } catch (RuntimeException e) {
-            moment.close();
+            view.close();
             throw e;
         }
     }
@@ -54,43 +54,49 @@ public final class ConsistentView implements AutoCloseable {
     }
 
     /** Returns the cluster's id; empty if the cluster is not founded yet. */
-    public Optional<String> cluster() {
-        return cluster;
+    public Optional<String> clusterId() {
+        return clusterId;
     }
 
     /**
-     * Passes all records to the consumer, without password hashes, in lists of at most {@code chunk} records of one
+     * Passes all records to the consumer, without password hashes, in lists of at most {@code chunkSize} records of one
      * kind. A record comes after the records to which it refers. Records are ordered by id. Past reservations follow
      * the live ones, ordered by user.
      */
-    public void each(int chunk, Consumer<List<StateRecord>> consumer) {
+    public void forEachChunk(int chunkSize, Consumer<List<StateRecord>> consumer) {
         for (RecordKind<?, ?> kind : RecordKind.ALL) {
-            each(kind.family(), kind.prefix(), chunk, (key, record) -> withoutHash(kind.read(key, record)), consumer);
+            forEachChunk(
+                    kind.family(),
+                    kind.prefix(),
+                    chunkSize,
+                    (key, record) -> withoutHash(kind.read(key, record)),
+                    consumer);
             if (kind == RecordKind.RESERVATION) {
                 // Read only the records keyed by user; the entries keyed by id just point to them.
-                each(ColumnFamily.PAST, new byte[] {PastRecords.BY_USER}, chunk, PastRecords::decode, consumer);
+                forEachChunk(
+                        ColumnFamily.PAST, new byte[] {PastRecords.BY_USER}, chunkSize, PastRecords::decode, consumer);
             }
         }
     }
 
     private static StateRecord withoutHash(StateRecord record) {
-        return record instanceof User user ? user.withoutHash() : record;
+        return record instanceof User user ? user.withoutSecrets() : record;
     }
 
-    private void each(
+    private void forEachChunk(
             ColumnFamily family,
             byte[] prefix,
-            int chunk,
+            int chunkSize,
             BiFunction<byte[], byte[], StateRecord> reader,
             Consumer<List<StateRecord>> consumer) {
-        if (chunk < 1) {
-            throw new IllegalArgumentException("chunks of " + chunk);
+        if (chunkSize < 1) {
+            throw new IllegalArgumentException("chunks of " + chunkSize);
         }
         Optional<byte[]> from = Optional.of(prefix);
         while (from.isPresent()) {
             byte[] begin = from.get();
             var found = new ArrayList<StateRecord>();
-            from = moment.over(family, cursor -> fill(found, chunk, cursor.at(begin), prefix, reader));
+            from = view.withCursor(family, cursor -> fill(found, chunkSize, cursor.seek(begin), prefix, reader));
             if (!found.isEmpty()) {
                 consumer.accept(List.copyOf(found));
             }
@@ -100,14 +106,14 @@ public final class ConsistentView implements AutoCloseable {
     /** Fills one list of records, and returns the key at which the next list begins; empty at the end. */
     private static Optional<byte[]> fill(
             List<StateRecord> found,
-            int chunk,
+            int chunkSize,
             Cursor cursor,
             byte[] prefix,
             BiFunction<byte[], byte[], StateRecord> reader) {
-        for (; cursor.validWithin(prefix); cursor.next()) {
+        for (; cursor.isValidWithin(prefix); cursor.next()) {
             byte[] key = cursor.key();
             found.add(reader.apply(key, cursor.value()));
-            if (found.size() == chunk) {
+            if (found.size() == chunkSize) {
                 return Optional.of(Arrays.copyOf(key, key.length + 1)); // the smallest key after this one
             }
         }
@@ -116,6 +122,6 @@ public final class ConsistentView implements AutoCloseable {
 
     @Override
     public void close() {
-        moment.close();
+        view.close();
     }
 }

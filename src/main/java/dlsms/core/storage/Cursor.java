@@ -6,41 +6,41 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /** Iterates over one column family. An unreadable record causes an exception and is never skipped. Not thread-safe. */
-final class Cursor implements AutoCloseable {
+public final class Cursor implements AutoCloseable {
 
     private final ColumnFamily family;
     private final RocksIterator iterator;
-    private final Runnable whenClosed;
+    private final Runnable onClose;
 
-    Cursor(ColumnFamily family, RocksIterator iterator, Runnable whenClosed) {
+    Cursor(ColumnFamily family, RocksIterator iterator, Runnable onClose) {
         this.family = family;
         this.iterator = iterator;
-        this.whenClosed = whenClosed;
+        this.onClose = onClose;
     }
 
-    Cursor first() {
+    public Cursor seekToFirst() {
         iterator.seekToFirst();
         return this;
     }
 
-    Cursor last() {
+    Cursor seekToLast() {
         iterator.seekToLast();
         return this;
     }
 
     /** Moves to {@code key}, or to the next key if it doesn't exist. */
-    Cursor at(byte[] key) {
+    Cursor seek(byte[] key) {
         iterator.seek(key);
         return this;
     }
 
     /** Moves to {@code key}, or to the previous key if it doesn't exist. */
-    Cursor atOrBefore(byte[] key) {
+    Cursor seekAtOrBefore(byte[] key) {
         iterator.seekForPrev(key);
         return this;
     }
 
-    void next() {
+    public void next() {
         iterator.next();
     }
 
@@ -53,7 +53,7 @@ final class Cursor implements AutoCloseable {
      *
      * @throws CorruptDataException if it stopped at an unreadable record rather than at the end
      */
-    boolean valid() {
+    public boolean isValid() {
         if (iterator.isValid()) {
             return true;
         }
@@ -62,29 +62,29 @@ final class Cursor implements AutoCloseable {
             iterator.status();
             return false;
         } catch (RocksDBException e) {
-            throw RocksFailures.reading(family.label(), e);
+            throw RocksFailures.readFailure(family.label(), e);
         }
     }
 
-    boolean validWithin(byte[] prefix) {
-        if (!valid()) {
+    boolean isValidWithin(byte[] prefix) {
+        if (!isValid()) {
             return false;
         }
         byte[] key = iterator.key();
         return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    byte[] key() {
+    public byte[] key() {
         return iterator.key();
     }
 
-    byte[] value() {
+    public byte[] value() {
         return iterator.value();
     }
 
     @Override
     public void close() {
         iterator.close();
-        whenClosed.run();
+        onClose.run();
     }
 }

@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Durable operations on files and folders. Failures are reported as {@link DiskException}. Thread-safe. */
-final class FolderFiles {
+public final class FolderFiles {
 
     /** The name prefix of folders that are being deleted. */
-    static final String DISCARDED = "discarded-";
+    static final String DISCARDED_PREFIX = "discarded-";
 
     private FolderFiles() {}
 
     /** Tests whether the disk accepts writes, by syncing a small file and deleting it. */
     static void tryWrite(Path folder) {
-        delete(prepare(folder.resolve("probe"), "probe\n"));
+        delete(writeTemporary(folder.resolve("probe"), "probe\n"));
     }
 
     /** Durably writes a new version of {@code file} under a temporary name. {@link #move} then replaces the file. */
-    static Path prepare(Path file, String text) {
+    public static Path writeTemporary(Path file, String text) {
         Path prepared = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.writeString(prepared, text, StandardCharsets.US_ASCII);
@@ -39,7 +39,7 @@ final class FolderFiles {
     }
 
     /** Replaces {@code file} by {@code prepared}. This is durable only after {@link #syncFolder}. */
-    static void move(Path prepared, Path file) {
+    public static void move(Path prepared, Path file) {
         try {
             Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -48,7 +48,7 @@ final class FolderFiles {
     }
 
     /** Syncs the folder itself, which makes its directory entries durable. */
-    static void syncFolder(Path folder) {
+    public static void syncFolder(Path folder) {
         try {
             sync(folder, StandardOpenOption.READ);
         } catch (IOException e) {
@@ -66,19 +66,19 @@ final class FolderFiles {
      * Deletes a folder, if it exists. The folder is durably renamed first, so that a crash can't leave a partly deleted
      * folder under the original name.
      */
-    static void discard(Path folder) {
+    public static void discard(Path folder) {
         if (Files.notExists(folder)) {
             return;
         }
-        Path nameless = folder.resolveSibling(DISCARDED + folder.getFileName());
-        delete(nameless);
-        move(folder, nameless);
+        Path renamed = folder.resolveSibling(DISCARDED_PREFIX + folder.getFileName());
+        delete(renamed);
+        move(folder, renamed);
         syncFolder(folder.toAbsolutePath().getParent());
-        delete(nameless);
+        delete(renamed);
     }
 
     /** Deletes a folder with its contents. Does nothing if it doesn't exist. */
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
@@ -91,7 +91,7 @@ final class FolderFiles {
     }
 
     /** Lists the files in a folder, sorted by name. */
-    static List<Path> list(Path folder) {
+    public static List<Path> list(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList();
         } catch (IOException e) {

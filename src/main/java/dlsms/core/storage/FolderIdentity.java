@@ -15,12 +15,13 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
     static FolderIdentity read(RocksFolder folder) {
         return new FolderIdentity(
                 folder.get(ColumnFamily.META, MetaKey.IDENTITY)
-                        .map(record -> MetaRecords.text(MetaKey.IDENTITY, record)),
-                folder.get(ColumnFamily.META, MetaKey.DISK).map(record -> MetaRecords.number(MetaKey.DISK, record)));
+                        .map(record -> MetaRecords.decodeText(MetaKey.IDENTITY, record)),
+                folder.get(ColumnFamily.META, MetaKey.DISK)
+                        .map(record -> MetaRecords.decodeNumber(MetaKey.DISK, record)));
     }
 
     /** Returns whether both the owner and the disk id are present. */
-    boolean isWhole() {
+    boolean isComplete() {
         return owner.isPresent() && disk.isPresent();
     }
 
@@ -33,22 +34,22 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
     }
 
     /**
-     * Checks that the folder's disk id is {@code known}: the disk that stores this process's votes and acknowledged
+     * Checks that the folder's disk id is {@code expected}: the disk that stores this process's votes and acknowledged
      * entries.
      *
      * @throws WrongDataFolderException if the disk id differs
      */
-    void requireDisk(long known, Path dataDir) {
-        if (!isWhole() || disk.get() != known) {
+    void requireDisk(long expected, Path dataDir) {
+        if (!isComplete() || disk.get() != expected) {
             throw new WrongDataFolderException("data folder " + dataDir + " is not the one that this node began with: "
-                    + "its disk number is " + disk.map(Object::toString).orElse("missing") + ", expected " + known);
+                    + "its disk number is " + disk.map(Object::toString).orElse("missing") + ", expected " + expected);
         }
     }
 
-    void put(Batch batch) {
+    void put(RocksBatch batch) {
         owner.ifPresent(
-                name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.ofText(MetaKey.IDENTITY, name)));
+                name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.encodeText(MetaKey.IDENTITY, name)));
         disk.ifPresent(
-                number -> batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.ofNumber(MetaKey.DISK, number)));
+                number -> batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.encodeNumber(MetaKey.DISK, number)));
     }
 }

@@ -14,15 +14,15 @@ import java.util.function.Supplier;
  * Locks a data folder for one process. The operating system releases the lock when the process ends, even after a
  * crash.
  */
-final class FolderLock implements AutoCloseable {
+public final class FolderLock implements AutoCloseable {
 
-    private static final String FILE = "lock";
+    private static final String LOCK_FILE = "lock";
 
     // The folders that this process has locked. The operating system releases a process's lock when any of its channels
     // to the file is closed, so the lock file of such a folder must not even be opened again.
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_FOLDERS = ConcurrentHashMap.newKeySet();
 
-    private final Path held;
+    private final Path lockedFolder;
     private final FileChannel channel;
 
     /**
@@ -32,19 +32,19 @@ final class FolderLock implements AutoCloseable {
      * @throws DiskException if the folder can't be created or written
      */
     FolderLock(Path folder) {
-        held = made(folder);
-        if (!HELD.add(held)) {
+        lockedFolder = createFolder(folder);
+        if (!LOCKED_FOLDERS.add(lockedFolder)) {
             throw new DataFolderLockedException(folder);
         }
         try {
-            channel = locked(folder);
+            channel = acquire(folder);
         } catch (RuntimeException e) {
-            HELD.remove(held);
+            LOCKED_FOLDERS.remove(lockedFolder);
             throw FolderOwner.explain(folder, e);
         }
     }
 
-    private static Path made(Path folder) {
+    private static Path createFolder(Path folder) {
         try {
             return Files.createDirectories(folder).toRealPath();
         } catch (IOException e) {
@@ -52,9 +52,10 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    private static FileChannel locked(Path folder) {
+    private static FileChannel acquire(Path folder) {
         try {
-            var channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            var channel =
+                    FileChannel.open(folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (channel.tryLock() == null) {
                 channel.close();
                 throw new DataFolderLockedException(folder);
@@ -70,7 +71,7 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** Runs {@code work} while the folder is locked. Throws the same exceptions as the constructor. */
-    static <R> R whileHeld(Path folder, Supplier<R> work) {
+    public static <R> R withLock(Path folder, Supplier<R> work) {
         FolderLock lock = new FolderLock(folder);
         try {
             return work.get();
@@ -84,13 +85,13 @@ final class FolderLock implements AutoCloseable {
     /** Transfers the files that this process created to the folder's owner, then releases the lock. */
     @Override
     public void close() {
-        FolderOwner.keep(held);
+        FolderOwner.restoreOwnership(lockedFolder);
         try {
             channel.close();
         } catch (IOException e) {
             throw new DiskException("the data folder's lock can't be given back: " + e, e);
         } finally {
-            HELD.remove(held);
+            LOCKED_FOLDERS.remove(lockedFolder);
         }
     }
 }

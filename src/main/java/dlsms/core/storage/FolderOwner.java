@@ -22,29 +22,29 @@ import java.util.stream.Stream;
 public final class FolderOwner {
 
     private static final String ROOT = "root";
-    private static final String USER = System.getProperty("user.name");
+    private static final String PROCESS_USER = System.getProperty("user.name");
 
     private FolderOwner() {}
 
     /** Creates the folder and its missing parents. New folders inherit the owner of the nearest existing ancestor. */
-    public static void makeAlike(Path folder, Making making) throws IOException {
-        Path there = existing(folder);
-        making.make();
-        for (Path made = folder.toAbsolutePath(); !made.equals(there); made = made.getParent()) {
-            copyOwner(made, there);
+    public static void createWithInheritedOwner(Path folder, FolderCreator creator) throws IOException {
+        Path ancestor = nearestExisting(folder);
+        creator.create();
+        for (Path created = folder.toAbsolutePath(); !created.equals(ancestor); created = created.getParent()) {
+            copyOwner(created, ancestor);
         }
     }
 
-    public interface Making {
+    public interface FolderCreator {
 
-        void make() throws IOException;
+        void create() throws IOException;
     }
 
     /**
      * Transfers root-owned files in the folder to the folder's owner, if this process runs as root and has permission.
      */
-    static void keep(Path dataDir) {
-        if (!ROOT.equals(USER)) {
+    static void restoreOwnership(Path dataDir) {
+        if (!ROOT.equals(PROCESS_USER)) {
             return;
         }
         try (Stream<Path> files = Files.walk(dataDir)) {
@@ -60,16 +60,16 @@ public final class FolderOwner {
 
     // Changes the owner of {@code file} to that of {@code like}. Symbolic links are not followed, because the folder's
     // owner could have planted one.
-    private static void copyOwner(Path file, Path like) throws IOException {
-        if (!ROOT.equals(USER)) {
+    private static void copyOwner(Path file, Path reference) throws IOException {
+        if (!ROOT.equals(PROCESS_USER)) {
             return;
         }
-        PosixFileAttributes wanted = view(like).readAttributes();
-        PosixFileAttributes now = view(file).readAttributes();
+        PosixFileAttributes target = view(reference).readAttributes();
+        PosixFileAttributes current = view(file).readAttributes();
         // If root owns the folder, as with some mounted disks, the node's files keep their owner.
-        if (ROOT.equals(now.owner().getName()) && !wanted.owner().equals(now.owner())) {
-            view(file).setGroup(wanted.group());
-            view(file).setOwner(wanted.owner());
+        if (ROOT.equals(current.owner().getName()) && !target.owner().equals(current.owner())) {
+            view(file).setGroup(target.group());
+            view(file).setOwner(target.owner());
         }
     }
 
@@ -95,20 +95,21 @@ public final class FolderOwner {
 
     /** Describes the first file that is unusable because another user owns it, and how to fix that. */
     private static Optional<String> describeOwnerProblem(Path dataDir) {
-        Path there = existing(dataDir);
-        var search = new Search();
+        Path ancestor = nearestExisting(dataDir);
+        var search = new ForeignFileFinder();
         try {
-            int depth = there.equals(dataDir.toAbsolutePath()) ? Integer.MAX_VALUE : 0;
-            Files.walkFileTree(there, Set.of(), depth, search);
+            int depth = ancestor.equals(dataDir.toAbsolutePath()) ? Integer.MAX_VALUE : 0;
+            Files.walkFileTree(ancestor, Set.of(), depth, search);
         } catch (IOException e) {
             return Optional.empty(); // the disk itself is failing
         }
-        return search.found.map(found -> "data folder " + dataDir + " can't be used: " + found
-                + ", and this process runs as " + USER + " (as root: chown -R " + USER + ": " + dataDir + ")");
+        return search.found.map(
+                found -> "data folder " + dataDir + " can't be used: " + found + ", and this process runs as "
+                        + PROCESS_USER + " (as root: chown -R " + PROCESS_USER + ": " + dataDir + ")");
     }
 
     /** Finds the first file that belongs to another user and that this process can't read and write. */
-    private static final class Search extends SimpleFileVisitor<Path> {
+    private static final class ForeignFileFinder extends SimpleFileVisitor<Path> {
 
         private Optional<String> found = Optional.empty();
 
@@ -132,7 +133,7 @@ public final class FolderOwner {
                 return FileVisitResult.CONTINUE;
             }
             String owner = view(file).readAttributes().owner().getName();
-            if (owner.equals(USER)) {
+            if (owner.equals(PROCESS_USER)) {
                 return FileVisitResult.CONTINUE;
             }
             found = Optional.of(file + " belongs to " + owner);
@@ -141,11 +142,11 @@ public final class FolderOwner {
     }
 
     /** Returns the folder, or its nearest existing parent. */
-    private static Path existing(Path folder) {
-        Path there = folder.toAbsolutePath();
-        while (Files.notExists(there) && there.getParent() != null) {
-            there = there.getParent();
+    private static Path nearestExisting(Path folder) {
+        Path ancestor = folder.toAbsolutePath();
+        while (Files.notExists(ancestor) && ancestor.getParent() != null) {
+            ancestor = ancestor.getParent();
         }
-        return there;
+        return ancestor;
     }
 }

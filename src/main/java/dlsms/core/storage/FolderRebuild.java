@@ -20,10 +20,10 @@ public final class FolderRebuild {
      * @throws WrongDataFolderException if there is no data
      * @throws DiskException if they can't be deleted
      */
-    public static List<String> of(Path dataDir) {
-        if (!LiveFolder.holdsData(dataDir)) {
+    public static List<String> deleteDatabases(Path dataDir) {
+        if (!LiveFolder.hasData(dataDir)) {
             throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
         }
-        return FolderLock.whileHeld(dataDir, () -> new LiveFolder(dataDir).empty());
+        return FolderLock.withLock(dataDir, () -> new LiveFolder(dataDir).deleteAll());
     }
 }

@@ -22,15 +22,15 @@ public final class FolderVerification {
     /**
      * A problem that the verification found.
      *
-     * @param where the column family, or the part of the folder
+     * @param location the column family, or the part of the folder
      * @param key key of the record in hexadecimal digits; a name if it is not a record
-     * @param what description in one line
+     * @param description description in one line
      */
-    public record Problem(String where, String key, String what) {
+    public record Problem(String location, String key, String description) {
 
         @Override
         public String toString() {
-            return where + " " + key + ": " + what;
+            return location + " " + key + ": " + description;
         }
     }
 
@@ -46,7 +46,7 @@ public final class FolderVerification {
             SortedMap<String, Long> counts, List<Problem> problems, long problemsFound, List<String> leftovers) {
 
         /** Returns whether no problems were found. */
-        public boolean sound() {
+        public boolean isHealthy() {
             return problemsFound == 0;
         }
 
@@ -64,58 +64,59 @@ public final class FolderVerification {
     }
 
     /** Verifies a folder without decoding the commands in the log. */
-    static Report of(Path dataDir) {
-        return of(dataDir, command -> {});
+    public static Report verify(Path dataDir) {
+        return verify(dataDir, command -> {});
     }
 
     /**
      * Verifies the folder, which takes as long as reading all of it. Damage is listed in the report.
      *
-     * @param readable throws if it can't decode a command from the log
+     * @param commandCheck throws if it can't decode a command from the log
      * @throws WrongDataFolderException if there is no data
      * @throws DataFolderLockedException if a node is running there
      * @throws DiskException if the disk can't be read
      * @throws NodeTooOldException if a later release wrote the data
      */
-    public static Report of(Path dataDir, Consumer<byte[]> readable) {
-        if (!LiveFolder.holdsData(dataDir)) {
+    public static Report verify(Path dataDir, Consumer<byte[]> commandCheck) {
+        if (!LiveFolder.hasData(dataDir)) {
             throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
         }
-        var findings = new Findings();
-        List<String> leftovers = FolderLock.whileHeld(dataDir, () -> look(dataDir, findings, readable));
+        var findings = new VerificationFindings();
+        List<String> leftovers = FolderLock.withLock(dataDir, () -> verifyFolder(dataDir, findings, commandCheck));
         return findings.report(leftovers);
     }
 
-    private static List<String> look(Path dataDir, Findings findings, Consumer<byte[]> readable) {
+    private static List<String> verifyFolder(
+            Path dataDir, VerificationFindings findings, Consumer<byte[]> commandCheck) {
         try {
-            LiveFolder folders = LiveFolder.asItIs(dataDir);
-            verifyDatabase(folders.live(), findings, readable);
+            LiveFolder folders = LiveFolder.inspect(dataDir);
+            verifyDatabase(folders.live(), findings, commandCheck);
             return folders.leftovers();
         } catch (CorruptDataException e) {
-            findings.problem("folder", dataDir.toString(), e.getMessage());
+            findings.addProblem("folder", dataDir.toString(), e.getMessage());
             return List.of();
         }
     }
 
-    private static void verifyDatabase(Path live, Findings findings, Consumer<byte[]> readable) {
-        Path messages = temporary();
-        try (RocksFolder folder = RocksFolder.readOnly(live, messages)) {
+    private static void verifyDatabase(Path live, VerificationFindings findings, Consumer<byte[]> commandCheck) {
+        Path infoLogFolder = createInfoLogFolder();
+        try (RocksFolder folder = RocksFolder.readOnly(live, infoLogFolder)) {
             try {
                 folder.verifyChecksums();
             } catch (CorruptDataException e) {
-                findings.problem("tables", live.toString(), e.getMessage());
+                findings.addProblem("tables", live.toString(), e.getMessage());
             }
-            new MetaVerification(folder, findings).look();
-            new LogVerification(folder, findings, readable).look();
-            new StateVerification(folder, findings).look();
+            new MetaVerification(folder, findings).verify();
+            new LogVerification(folder, findings, commandCheck).verify();
+            new StateVerification(folder, findings).verify();
         } finally {
-            FolderFiles.delete(messages);
+            FolderFiles.delete(infoLogFolder);
         }
     }
 
     // Creates a temporary folder for RocksDB's info log. RocksDB logs even in read-only mode, and must not write to the
     // folder being verified.
-    static Path temporary() {
+    public static Path createInfoLogFolder() {
         try {
             return Files.createTempDirectory("dlsms-verify");
         } catch (IOException e) {

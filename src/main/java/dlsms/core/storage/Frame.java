@@ -11,14 +11,14 @@ import java.util.zip.CRC32C;
  * The header of each record on disk: the format version (1 byte) and a CRC32C (4) over the key and the payload.
  * Including the key detects misplaced records as well as flipped bits.
  */
-final class Frame {
+public final class Frame {
 
-    static final int HEADER_BYTES = 5;
+    public static final int HEADER_BYTES = 5;
 
     private static final byte VERSION = 1;
 
     /** The format version of records in {@link ColumnFamily#META} that a level 0 release must reject. */
-    private static final byte BEYOND_FIRST_RELEASE = 2;
+    private static final byte VERSION_ABOVE_LEVEL_ZERO = 2;
 
     private Frame() {}
 
@@ -26,33 +26,33 @@ final class Frame {
     static byte[] wrap(byte[] key, byte[] payload) {
         byte[] record = new byte[HEADER_BYTES + payload.length];
         System.arraycopy(payload, 0, record, HEADER_BYTES, payload.length);
-        seal(key, record, 0, record.length);
+        writeHeader(key, record, 0, record.length);
         return record;
     }
 
     /** Frames a payload so that a level 0 release rejects it. */
-    static byte[] wrapBeyondFirstRelease(byte[] key, byte[] payload) {
+    static byte[] wrapAboveLevelZero(byte[] key, byte[] payload) {
         byte[] record = wrap(key, payload);
-        record[0] = BEYOND_FIRST_RELEASE;
+        record[0] = VERSION_ABOVE_LEVEL_ZERO;
         return record;
     }
 
     /**
-     * Fills in the header of the record at offset {@code at}. The payload must already be in place, {@link
+     * Fills in the header of the record at offset {@code offset}. The payload must already be in place, {@link
      * #HEADER_BYTES} after that offset.
      */
-    static void seal(byte[] key, byte[] bytes, int at, int recordBytes) {
-        bytes[at] = VERSION;
-        ByteBuffer.wrap(bytes).putInt(at + 1, checksum(key, bytes, at, recordBytes));
+    static void writeHeader(byte[] key, byte[] bytes, int offset, int recordBytes) {
+        bytes[offset] = VERSION;
+        ByteBuffer.wrap(bytes).putInt(offset + 1, checksum(key, bytes, offset, recordBytes));
     }
 
     /** @throws CorruptDataException if the record isn't what was written under this key */
-    static <M> M unwrap(ColumnFamily family, byte[] key, byte[] record, Parser<M> parser) {
-        ByteBuffer payload = open(family, key, record);
+    public static <M> M unwrap(ColumnFamily family, byte[] key, byte[] record, Parser<M> parser) {
+        ByteBuffer payload = verifiedPayload(family, key, record);
         try {
             return parser.parseFrom(record, payload.position(), payload.remaining());
         } catch (InvalidProtocolBufferException e) {
-            throw new CorruptDataException(name(family, key) + " can't be decoded: " + e.getMessage(), e);
+            throw new CorruptDataException(describe(family, key) + " can't be decoded: " + e.getMessage(), e);
         }
     }
 
@@ -61,29 +61,29 @@ final class Frame {
      *
      * @throws CorruptDataException if the record isn't what was written under this key
      */
-    static ByteBuffer open(ColumnFamily family, byte[] key, byte[] record) {
+    static ByteBuffer verifiedPayload(ColumnFamily family, byte[] key, byte[] record) {
         if (record.length < HEADER_BYTES) {
             throw new CorruptDataException(
-                    name(family, key) + " has " + record.length + " bytes, at least " + HEADER_BYTES + " expected");
+                    describe(family, key) + " has " + record.length + " bytes, at least " + HEADER_BYTES + " expected");
         }
-        if (record[0] != VERSION && (record[0] != BEYOND_FIRST_RELEASE || family != ColumnFamily.META)) {
+        if (record[0] != VERSION && (record[0] != VERSION_ABOVE_LEVEL_ZERO || family != ColumnFamily.META)) {
             throw new CorruptDataException(
-                    name(family, key) + " has format " + record[0] + ", which this release doesn't write there");
+                    describe(family, key) + " has format " + record[0] + ", which this release doesn't write there");
         }
         if (ByteBuffer.wrap(record).getInt(1) != checksum(key, record, 0, record.length)) {
-            throw new CorruptDataException(name(family, key) + ": the checksum does not match");
+            throw new CorruptDataException(describe(family, key) + ": the checksum does not match");
         }
         return ByteBuffer.wrap(record, HEADER_BYTES, record.length - HEADER_BYTES);
     }
 
-    private static int checksum(byte[] key, byte[] bytes, int at, int recordBytes) {
+    private static int checksum(byte[] key, byte[] bytes, int offset, int recordBytes) {
         var crc = new CRC32C();
         crc.update(key, 0, key.length);
-        crc.update(bytes, at + HEADER_BYTES, recordBytes - HEADER_BYTES);
+        crc.update(bytes, offset + HEADER_BYTES, recordBytes - HEADER_BYTES);
         return (int) crc.getValue();
     }
 
-    private static String name(ColumnFamily family, byte[] key) {
+    private static String describe(ColumnFamily family, byte[] key) {
         return family.label() + " record " + HexFormat.of().formatHex(key);
     }
 }

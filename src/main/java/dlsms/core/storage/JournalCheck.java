@@ -26,13 +26,13 @@ final class JournalCheck {
     // too short for this header.
     private static final int BLOCK_BYTES = 32_768;
     private static final int HEADER_BYTES = 7;
-    private static final int TYPE_AT = 6;
+    private static final int TYPE_OFFSET = 6;
     private static final int TYPE_MIN = 1;
     private static final int TYPE_MAX = 4;
 
     private final Path file;
     private final ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    private long blockBegins;
+    private long blockOffset;
 
     private JournalCheck(Path file) {
         this.file = file;
@@ -60,13 +60,13 @@ final class JournalCheck {
 
     private void check() throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
-            boolean whole = true;
-            while (whole) {
+            boolean isFullBlock = true;
+            while (isFullBlock) {
                 block.clear();
-                whole = fill(channel);
+                isFullBlock = fill(channel);
                 block.flip();
-                boolean ended = checkBlock(whole);
-                blockBegins += block.limit();
+                boolean ended = checkBlock(isFullBlock);
+                blockOffset += block.limit();
                 if (ended) {
                     checkNothingFollows(channel);
                     return;
@@ -89,34 +89,34 @@ final class JournalCheck {
      * Checks the records in the current block. Returns whether the last record is in this block, even if the file
      * continues.
      */
-    private boolean checkBlock(boolean whole) {
-        int at = 0;
-        while (at + HEADER_BYTES <= block.limit()) {
-            int length = Short.toUnsignedInt(block.getShort(at + 4));
-            if (length == 0 && block.get(at + TYPE_AT) == 0) {
-                checkZero(at);
+    private boolean checkBlock(boolean isFullBlock) {
+        int offset = 0;
+        while (offset + HEADER_BYTES <= block.limit()) {
+            int length = Short.toUnsignedInt(block.getShort(offset + 4));
+            if (length == 0 && block.get(offset + TYPE_OFFSET) == 0) {
+                checkZero(offset);
                 return true;
             }
-            if (at + HEADER_BYTES + length > block.limit()) {
-                checkCut(at, whole);
+            if (offset + HEADER_BYTES + length > block.limit()) {
+                checkTornWrite(offset, isFullBlock);
                 return true;
             }
-            if (!isRecord(at, length)) {
-                throw damaged(at, "the checksum does not match");
+            if (!isRecord(offset, length)) {
+                throw damaged(offset, "the checksum does not match");
             }
-            at += HEADER_BYTES + length;
+            offset += HEADER_BYTES + length;
         }
         return false;
     }
 
-    private boolean isRecord(int at, int length) {
-        int type = block.get(at + TYPE_AT);
-        return type >= TYPE_MIN && type <= TYPE_MAX && checksum(at, length) == block.getInt(at);
+    private boolean isRecord(int offset, int length) {
+        int type = block.get(offset + TYPE_OFFSET);
+        return type >= TYPE_MIN && type <= TYPE_MAX && checksum(offset, length) == block.getInt(offset);
     }
 
-    private int checksum(int at, int length) {
+    private int checksum(int offset, int length) {
         var crc = new CRC32C();
-        crc.update(block.array(), at + TYPE_AT, 1 + length);
+        crc.update(block.array(), offset + TYPE_OFFSET, 1 + length);
         return masked(crc);
     }
 
@@ -125,45 +125,45 @@ final class JournalCheck {
         return ((value >>> 15) | (value << 17)) + 0xa282ead8;
     }
 
-    private void checkCut(int at, boolean whole) {
-        if (whole) {
-            throw damaged(at, "a record leads over the block's end");
+    private void checkTornWrite(int offset, boolean isFullBlock) {
+        if (isFullBlock) {
+            throw damaged(offset, "a record leads over the block's end");
         }
-        for (int next = at + 1; next + HEADER_BYTES <= block.limit(); next++) {
+        for (int next = offset + 1; next + HEADER_BYTES <= block.limit(); next++) {
             int length = Short.toUnsignedInt(block.getShort(next + 4));
             if (next + HEADER_BYTES + length <= block.limit() && isRecord(next, length)) {
-                throw damaged(at, "a record leads over the file's end, but another one follows it");
+                throw damaged(offset, "a record leads over the file's end, but another one follows it");
             }
         }
         var crc = new CRC32C();
-        for (int last = at + TYPE_AT; last < block.limit(); last++) {
+        for (int last = offset + TYPE_OFFSET; last < block.limit(); last++) {
             crc.update(block.get(last));
-            if (masked(crc) == block.getInt(at)) {
-                throw damaged(at, "a record leads over the file's end, but is whole but for its length");
+            if (masked(crc) == block.getInt(offset)) {
+                throw damaged(offset, "a record leads over the file's end, but is whole but for its length");
             }
         }
     }
 
     private void checkZero(int from) {
-        for (int at = from; at < block.limit(); at++) {
-            if (block.get(at) != 0) {
+        for (int offset = from; offset < block.limit(); offset++) {
+            if (block.get(offset) != 0) {
                 throw damaged(from, "zeros stand where a record should");
             }
         }
     }
 
     private void checkNothingFollows(FileChannel channel) throws IOException {
-        boolean whole = true;
-        while (whole) {
+        boolean isFullBlock = true;
+        while (isFullBlock) {
             block.clear();
-            whole = fill(channel);
+            isFullBlock = fill(channel);
             block.flip();
             checkZero(0);
-            blockBegins += block.limit();
+            blockOffset += block.limit();
         }
     }
 
-    private CorruptDataException damaged(int at, String how) {
-        return new CorruptDataException(file + " is damaged at byte " + (blockBegins + at) + ": " + how);
+    private CorruptDataException damaged(int offset, String detail) {
+        return new CorruptDataException(file + " is damaged at byte " + (blockOffset + offset) + ": " + detail);
     }
 }

@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
  * Tracks which database in a data folder is live, by a small pointer file. The next database, {@link #staged}, can be
  * built alongside until {@link #switchOver} makes it live. Only the main loop's thread switches; any thread may read.
  */
-final class LiveFolder {
+public final class LiveFolder {
 
-    private static final String POINTER = "current";
-    private static final String FIRST = "db";
-    private static final Pattern NAME = Pattern.compile("db(?:-([1-9][0-9]{0,17}))?");
+    private static final String POINTER_FILE = "current";
+    private static final String BASE_NAME = "db";
+    private static final Pattern NAME_PATTERN = Pattern.compile("db(?:-([1-9][0-9]{0,17}))?");
 
     private final Path dataDir;
-    private volatile long number;
+    private volatile long generation;
 
-    /** Creates an instance that doesn't know the live database until {@link #confirm} is called. */
+    /** Creates an instance that doesn't know the live database until {@link #resolveAndSync} is called. */
     LiveFolder(Path dataDir) {
         this.dataDir = dataDir;
     }
@@ -32,25 +32,25 @@ final class LiveFolder {
     /**
      * Determines the live database without writing anything.
      *
-     * @throws CorruptDataException in the same cases as {@link #confirm}
+     * @throws CorruptDataException in the same cases as {@link #resolveAndSync}
      */
-    static LiveFolder asItIs(Path dataDir) {
+    public static LiveFolder inspect(Path dataDir) {
         var folders = new LiveFolder(dataDir);
-        folders.number = folders.read();
+        folders.generation = folders.readPointer();
         return folders;
     }
 
-    private long read() {
-        Path pointer = dataDir.resolve(POINTER);
+    private long readPointer() {
+        Path pointer = dataDir.resolve(POINTER_FILE);
         try {
             String name = Files.readString(pointer, StandardCharsets.US_ASCII).strip();
-            if (!NAME.matcher(name).matches() || !Files.isDirectory(dataDir.resolve(name))) {
+            if (!NAME_PATTERN.matcher(name).matches() || !Files.isDirectory(dataDir.resolve(name))) {
                 throw new CorruptDataException(pointer + " names no database: " + name);
             }
-            return numberOf(name);
+            return generationOf(name);
         } catch (NoSuchFileException e) {
-            if (number > 0) {
-                throw new CorruptDataException(pointer + " is gone, which named " + name(number), e);
+            if (generation > 0) {
+                throw new CorruptDataException(pointer + " is gone, which named " + name(generation), e);
             }
             return 0;
         } catch (IOException e) {
@@ -59,68 +59,68 @@ final class LiveFolder {
     }
 
     /**
-     * Like {@link #asItIs}, but also works if the live database can't be determined: the staged database gets a higher
+     * Like {@link #inspect}, but also works if the live database can't be determined: the staged database gets a higher
      * number than any existing database.
      */
-    static LiveFolder forReplacing(Path dataDir) {
+    public static LiveFolder forReplacing(Path dataDir) {
         var folders = new LiveFolder(dataDir);
         for (Path file : FolderFiles.list(dataDir)) {
-            folders.number =
-                    Math.max(folders.number, numberOf(file.getFileName().toString()));
+            folders.generation =
+                    Math.max(folders.generation, generationOf(file.getFileName().toString()));
         }
         return folders;
     }
 
     /** Returns whether the folder contains a node's data. */
-    static boolean holdsData(Path dataDir) {
+    public static boolean hasData(Path dataDir) {
         return Files.isDirectory(dataDir)
                 && FolderFiles.list(dataDir).stream()
                         .map(file -> file.getFileName().toString())
-                        .anyMatch(name -> name.equals(POINTER) || numberOf(name) >= 0);
+                        .anyMatch(name -> name.equals(POINTER_FILE) || generationOf(name) >= 0);
     }
 
     /** Returns the names of leftover databases and temporary files. */
     List<String> leftovers() {
         return FolderFiles.list(dataDir).stream()
                 .map(file -> file.getFileName().toString())
-                .filter(name -> numberOf(name) >= 0 && numberOf(name) != number
-                        || name.startsWith(FolderFiles.DISCARDED)
+                .filter(name -> generationOf(name) >= 0 && generationOf(name) != generation
+                        || name.startsWith(FolderFiles.DISCARDED_PREFIX)
                         || name.endsWith(".new"))
                 .toList();
     }
 
     /** Deletes all databases and returns their names. */
-    List<String> empty() {
-        FolderFiles.discard(dataDir.resolve(POINTER));
+    List<String> deleteAll() {
+        FolderFiles.discard(dataDir.resolve(POINTER_FILE));
         var names = new ArrayList<String>();
         for (Path file : FolderFiles.list(dataDir)) {
             String name = file.getFileName().toString();
-            if (numberOf(name) >= 0) {
+            if (generationOf(name) >= 0) {
                 FolderFiles.discard(file);
                 names.add(name);
             }
         }
-        clean();
+        deleteLeftovers();
         return names;
     }
 
     /** Returns the path of the live database. */
-    Path live() {
-        return dataDir.resolve(name(number));
+    public Path live() {
+        return dataDir.resolve(name(generation));
     }
 
     /** Returns the path of the staged database, which may later become live. */
-    Path staged() {
-        return dataDir.resolve(name(number + 1));
+    public Path staged() {
+        return dataDir.resolve(name(generation + 1));
     }
 
     private static String name(long number) {
-        return number == 0 ? FIRST : FIRST + "-" + number;
+        return number == 0 ? BASE_NAME : BASE_NAME + "-" + number;
     }
 
     /** Returns the number in a database's name, or -1 if this is not the name of a database. */
-    private static long numberOf(String name) {
-        var matcher = NAME.matcher(name);
+    private static long generationOf(String name) {
+        var matcher = NAME_PATTERN.matcher(name);
         if (!matcher.matches()) {
             return -1;
         }
@@ -129,21 +129,22 @@ final class LiveFolder {
 
     /** Writes the new pointer file for {@link #commit}, without switching yet. */
     Path prepare() {
-        FolderOwner.keep(dataDir); // if a tool is killed after the switch, it must leave no files owned by root
+        FolderOwner.restoreOwnership(
+                dataDir); // if a tool is killed after the switch, it must leave no files owned by root
         FolderFiles.syncFolder(staged());
-        return FolderFiles.prepare(dataDir.resolve(POINTER), name(number + 1) + "\n");
+        return FolderFiles.writeTemporary(dataDir.resolve(POINTER_FILE), name(generation + 1) + "\n");
     }
 
     /** Switches to the staged database, atomically. */
     void commit(Path prepared) {
-        FolderFiles.move(prepared, dataDir.resolve(POINTER));
+        FolderFiles.move(prepared, dataDir.resolve(POINTER_FILE));
         // Incremented before the sync, which may fail: the newly live database must not be treated as staged.
-        number += 1;
+        generation += 1;
         FolderFiles.syncFolder(dataDir);
     }
 
-    /** Makes the staged database live. The old database is kept until {@link #clean}. */
-    void switchOver() {
+    /** Makes the staged database live. The old database is kept until {@link #deleteLeftovers}. */
+    public void switchOver() {
         commit(prepare());
     }
 
@@ -153,11 +154,11 @@ final class LiveFolder {
      *
      * @throws CorruptDataException if the pointer names no database or a missing one, or has disappeared
      */
-    void confirm() {
-        number = read();
-        if (number > 0) {
-            Path prepared = FolderFiles.prepare(dataDir.resolve(POINTER), name(number) + "\n");
-            FolderFiles.move(prepared, dataDir.resolve(POINTER));
+    void resolveAndSync() {
+        generation = readPointer();
+        if (generation > 0) {
+            Path prepared = FolderFiles.writeTemporary(dataDir.resolve(POINTER_FILE), name(generation) + "\n");
+            FolderFiles.move(prepared, dataDir.resolve(POINTER_FILE));
             FolderFiles.syncFolder(dataDir);
         }
     }
@@ -170,14 +171,14 @@ final class LiveFolder {
     }
 
     /** Deletes all databases except the live and the staged one, and the remains of an interrupted switch. */
-    void clean() {
+    public void deleteLeftovers() {
         for (Path file : FolderFiles.list(dataDir)) {
             String name = file.getFileName().toString();
-            long found = numberOf(name);
-            boolean old = found >= 0 && found != number && found != number + 1;
+            long found = generationOf(name);
+            boolean old = found >= 0 && found != generation && found != generation + 1;
             if (old) {
                 FolderFiles.discard(file);
-            } else if (name.endsWith(".new") || name.startsWith(FolderFiles.DISCARDED)) {
+            } else if (name.endsWith(".new") || name.startsWith(FolderFiles.DISCARDED_PREFIX)) {
                 FolderFiles.delete(file);
             }
         }

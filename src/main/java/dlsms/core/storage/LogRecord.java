@@ -16,7 +16,7 @@ final class LogRecord {
 
     private LogRecord() {}
 
-    static void put(Batch batch, LogEntry entry) {
+    static void put(RocksBatch batch, LogEntry entry) {
         int bytes = FIXED_BYTES + entry.command().length;
         batch.put(
                 ColumnFamily.LOG,
@@ -32,7 +32,7 @@ final class LogRecord {
     /** @throws CorruptDataException if the bytes are not the entry at this index */
     static LogEntry decode(byte[] key, byte[] record) {
         long index = BigEndianKeys.index(ColumnFamily.LOG, key);
-        ByteBuffer payload = Frame.open(ColumnFamily.LOG, key, record);
+        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.LOG, key, record);
         if (payload.remaining() < FIXED_BYTES) {
             throw new CorruptDataException("log entry " + index + " is too short: " + record.length + " bytes");
         }

@@ -16,23 +16,23 @@ import java.util.function.Consumer;
 final class LogVerification {
 
     private final RocksFolder folder;
-    private final Findings findings;
-    private final Consumer<byte[]> readable;
+    private final VerificationFindings findings;
+    private final Consumer<byte[]> commandCheck;
     private final List<LogPosition> terms = new ArrayList<>();
     private final List<MembershipAt> memberships = new ArrayList<>();
 
     // The position and hash of the previous entry; empty if that entry was unreadable.
-    private Optional<LogBase> before;
+    private Optional<LogBase> previousEntry;
     private long index;
     private long lastTerm;
 
-    /** @param readable throws if it can't decode a command */
-    LogVerification(RocksFolder folder, Findings findings, Consumer<byte[]> readable) {
-        this.readable = readable;
+    /** @param commandCheck throws if it can't decode a command */
+    LogVerification(RocksFolder folder, VerificationFindings findings, Consumer<byte[]> commandCheck) {
+        this.commandCheck = commandCheck;
         this.folder = folder;
         this.findings = findings;
         LogBase base = base();
-        this.before = Optional.of(base);
+        this.previousEntry = Optional.of(base);
         this.index = base.index();
         this.lastTerm = base.position().term();
     }
@@ -41,47 +41,47 @@ final class LogVerification {
     private LogBase base() {
         try {
             return folder.get(ColumnFamily.META, MetaKey.BASE)
-                    .map(MetaRecords::base)
+                    .map(MetaRecords::decodeBase)
                     .orElse(LogBase.NONE);
         } catch (CorruptDataException e) {
             return LogBase.NONE;
         }
     }
 
-    void look() {
-        LogBase base = before.orElseThrow();
-        try (Cursor cursor = folder.cursor(ColumnFamily.LOG).first()) {
-            for (; cursor.valid(); cursor.next()) {
+    void verify() {
+        LogBase base = previousEntry.orElseThrow();
+        try (Cursor cursor = folder.cursor(ColumnFamily.LOG).seekToFirst()) {
+            for (; cursor.isValid(); cursor.next()) {
                 byte[] key = cursor.key();
                 byte[] record = cursor.value();
-                findings.count("log.entries");
-                findings.checking(ColumnFamily.LOG, key, () -> entry(key, record));
+                findings.increment("log.entries");
+                findings.runCheck(ColumnFamily.LOG, key, () -> verifyEntry(key, record));
             }
         } catch (CorruptDataException e) {
-            findings.problem(ColumnFamily.LOG.label(), "", e.getMessage());
+            findings.addProblem(ColumnFamily.LOG.label(), "", e.getMessage());
         }
-        findings.number("log.last", index);
-        look(this::outline, "outline");
-        look(this::hardState, "hard-state");
-        look(() -> applied(base), "applied");
+        findings.setCount("log.last", index);
+        verify(this::verifySummary, "outline");
+        verify(this::verifyHardState, "hard-state");
+        verify(() -> verifyApplied(base), "applied");
     }
 
-    private void look(Runnable check, String name) {
+    private void verify(Runnable check, String name) {
         try {
             check.run();
         } catch (CorruptDataException e) {
-            findings.problem(ColumnFamily.META.label(), name, e.getMessage());
+            findings.addProblem(ColumnFamily.META.label(), name, e.getMessage());
         }
     }
 
-    private void entry(byte[] key, byte[] record) {
+    private void verifyEntry(byte[] key, byte[] record) {
         long found = BigEndianKeys.index(ColumnFamily.LOG, key);
         long expected = index + 1;
-        Optional<LogBase> previous = found == expected ? before : Optional.empty();
+        Optional<LogBase> previous = found == expected ? previousEntry : Optional.empty();
         index = found;
-        before = Optional.empty();
+        previousEntry = Optional.empty();
         LogEntry entry = LogRecord.decode(key, record);
-        before = Optional.of(new LogBase(entry.position(), entry.chain()));
+        previousEntry = Optional.of(new LogBase(entry.position(), entry.chain()));
         remember(entry);
         if (found != expected) {
             throw new CorruptDataException("log entries " + expected + " to " + (found - 1) + " are missing");
@@ -96,7 +96,7 @@ final class LogVerification {
                     "log entry " + found + " does not follow the entry before it: the rolling hash differs");
         }
         if (entry.kind() == LogEntry.Kind.COMMAND) {
-            readable.accept(entry.command());
+            commandCheck.accept(entry.command());
         }
     }
 
@@ -110,23 +110,23 @@ final class LogVerification {
     }
 
     /** Compares the summary of the log with the entries themselves. */
-    private void outline() {
-        LogOutline outline = LogOutlineRecords.read(folder);
-        if (!outline.terms().equals(terms)) {
+    private void verifySummary() {
+        LogSummary summary = LogSummaryRecords.read(folder);
+        if (!summary.terms().equals(terms)) {
             throw new CorruptDataException(
-                    "the terms are said to begin at " + outline.terms() + ", but begin at " + terms);
+                    "the terms are said to begin at " + summary.terms() + ", but begin at " + terms);
         }
-        List<MembershipAt> recorded = outline.memberships().stream()
-                .filter(each -> each.index() > outline.base().index())
+        List<MembershipAt> recorded = summary.memberships().stream()
+                .filter(each -> each.index() > summary.base().index())
                 .toList();
         if (!recorded.equals(memberships)) {
             throw new CorruptDataException("the members are not those of their entries");
         }
     }
 
-    private void hardState() {
+    private void verifyHardState() {
         HardState hardState = folder.get(ColumnFamily.META, MetaKey.HARD_STATE)
-                .map(MetaRecords::hardState)
+                .map(MetaRecords::decodeHardState)
                 .orElse(HardState.INITIAL);
         if (hardState.term() < lastTerm) {
             throw new CorruptDataException(
@@ -134,16 +134,16 @@ final class LogVerification {
         }
     }
 
-    private void applied(LogBase base) {
+    private void verifyApplied(LogBase base) {
         LogPosition applied = AppliedRecords.read(folder).position();
         if (applied.index() > index || applied.index() < base.index()) {
             throw new CorruptDataException("the state has applied entry " + applied.index() + ", but the log goes from "
                     + base.index() + " to " + index);
         }
-        LogOutline outline = new LogOutline(base, index, terms, List.of());
-        if (applied.term() != outline.termAt(applied.index())) {
+        LogSummary summary = new LogSummary(base, index, terms, List.of());
+        if (applied.term() != summary.termAt(applied.index())) {
             throw new CorruptDataException("the state has applied entry " + applied + ", but that is of term "
-                    + outline.termAt(applied.index()));
+                    + summary.termAt(applied.index()));
         }
     }
 }

@@ -1,9 +1,9 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.MessageCodec;
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.state.MessageQueue;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.state.MessageQueue;
 import dlsms.wire.command.AnnouncementRecord;
 import dlsms.wire.command.MessageProgressRecord;
 import dlsms.wire.command.MessageRecord;
@@ -11,11 +11,11 @@ import dlsms.wire.command.WebhookRecords;
 import java.nio.charset.StandardCharsets;
 
 /** Stores outgoing messages (emails, push notifications and webhooks), each under its id. */
-final class MessageRecords {
+public final class MessageRecords {
 
     private MessageRecords() {}
 
-    static void put(Batch batch, SeatEvent.MessagesChanged event) {
+    static void put(RocksBatch batch, LibraryEvent.MessagesChanged event) {
         event.progress()
                 .ifPresent(progress ->
                         batch.put(ColumnFamily.META, MetaKey.MESSAGE_PROGRESS, MessageCodec.encode(progress)));
@@ -36,14 +36,14 @@ final class MessageRecords {
     }
 
     static void load(RocksDatabase database, MessageQueue queue) {
-        try (Cursor cursor = database.cursor(ColumnFamily.META).at(MetaKey.MESSAGES)) {
-            while (cursor.validWithin(MetaKey.MESSAGES)) {
+        try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.MESSAGES)) {
+            while (cursor.isValidWithin(MetaKey.MESSAGES)) {
                 queue.restore(MessageCodec.decode(message(cursor.key(), cursor.value())));
                 cursor.next();
             }
         }
-        try (Cursor cursor = database.cursor(ColumnFamily.META).at(MetaKey.ANNOUNCEMENTS)) {
-            while (cursor.validWithin(MetaKey.ANNOUNCEMENTS)) {
+        try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.ANNOUNCEMENTS)) {
+            while (cursor.isValidWithin(MetaKey.ANNOUNCEMENTS)) {
                 queue.restore(MessageCodec.decode(announcement(cursor.key(), cursor.value())));
                 cursor.next();
             }
@@ -66,7 +66,7 @@ final class MessageRecords {
         return Frame.unwrap(ColumnFamily.META, key, record, AnnouncementRecord.parser());
     }
 
-    static WebhookRecords webhooks(byte[] record) {
+    public static WebhookRecords webhooks(byte[] record) {
         return Frame.unwrap(ColumnFamily.META, MetaKey.WEBHOOKS, record, WebhookRecords.parser());
     }
 

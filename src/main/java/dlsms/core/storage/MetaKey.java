@@ -7,78 +7,78 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The keys in {@link ColumnFamily#META}. */
-final class MetaKey {
+public final class MetaKey {
 
     /** The key of the term and vote, which share one record so that they are written atomically. */
-    static final byte[] HARD_STATE = text("hard-state");
+    public static final byte[] HARD_STATE = ascii("hard-state");
 
     /** The name of the node that owns the folder. */
-    static final byte[] IDENTITY = text("identity");
+    static final byte[] IDENTITY = ascii("identity");
 
     /** The folder's disk id, which distinguishes it from an earlier or later folder of the same node. */
-    static final byte[] DISK = text("disk");
+    static final byte[] DISK = ascii("disk");
 
     /** The position before the log's oldest entry. Absent if nothing was ever deleted from the log. */
-    static final byte[] BASE = text("base");
+    static final byte[] BASE = ascii("base");
 
-    static final byte[] CLUSTER = text("cluster");
+    public static final byte[] CLUSTER = ascii("cluster");
 
     /** How far the state has applied the log. */
-    static final byte[] APPLIED = text("applied");
+    public static final byte[] APPLIED = ascii("applied");
 
     /** The key of the outbox's extent, which also distinguishes a fully trimmed outbox from one that was never used. */
-    static final byte[] OUTBOX = text("outbox");
+    public static final byte[] OUTBOX = ascii("outbox");
 
     /** A record that is written only to test the disk. */
-    static final byte[] PROBE = text("probe");
+    static final byte[] PROBE = ascii("probe");
 
     /** The snapshot that is being staged in this database, and its progress. */
-    static final byte[] STAGING = text("staging");
+    static final byte[] STAGING = ascii("staging");
 
     /** The parts received so far of a record that is split over several chunks. */
-    static final byte[] STAGING_PART = text("staging-part");
+    public static final byte[] STAGING_PART = ascii("staging-part");
 
     /** The prefix of {@link #term} keys, which let startup load the log's terms without reading the log. */
-    static final byte[] TERMS = text("term/");
+    static final byte[] TERMS = ascii("term/");
 
     /** The prefix of {@link #members} keys. They are deleted together with the log entries that set the members. */
-    static final byte[] MEMBERS = text("members/");
+    static final byte[] MEMBERS = ascii("members/");
 
     /**
      * The key prefix for booking rules. They have no column family of their own, because there are few of them and a
      * level 0 release could not open an additional family.
      */
-    static final byte[] BOOKING_RULES = text("booking-rules/");
+    static final byte[] BOOKING_RULES = ascii("booking-rules/");
 
     /** The prefix of opening hours. */
-    static final byte[] OPENING_HOURS = text("opening-hours/");
+    static final byte[] OPENING_HOURS = ascii("opening-hours/");
 
     /** The prefix of place details. */
-    static final byte[] PLACE_DETAILS = text("place-details/");
+    static final byte[] PLACE_DETAILS = ascii("place-details/");
 
     // This and the next three constants are the prefixes of loan records.
-    static final byte[] LOAN_PLACES = text("loan-place/");
-    static final byte[] LOANS = text("loan/");
-    static final byte[] ALLOCATIONS = text("allocation/");
-    static final byte[] APPLICATIONS = text("application/");
-    static final byte[] DRAW_ENTRIES = text("draw-entry/");
-    static final byte[] DRAW_RESULTS = text("draw-result/");
-    static final byte[] OWN_TEXTS = text("own-texts/");
+    static final byte[] LOAN_PLACES = ascii("loan-place/");
+    static final byte[] LOANS = ascii("loan/");
+    static final byte[] ALLOCATIONS = ascii("allocation/");
+    static final byte[] APPLICATIONS = ascii("application/");
+    static final byte[] DRAW_ENTRIES = ascii("draw-entry/");
+    static final byte[] DRAW_RESULTS = ascii("draw-result/");
+    static final byte[] CUSTOM_TEXTS = ascii("own-texts/");
 
     /** The prefix of outgoing messages. */
-    static final byte[] MESSAGES = text("message/");
+    static final byte[] MESSAGES = ascii("message/");
 
     /** The prefix of announcements, which record who has been notified of a staff action. */
-    static final byte[] ANNOUNCEMENTS = text("announcement/");
+    static final byte[] ANNOUNCEMENTS = ascii("announcement/");
 
     /** The prefix of the times at which calendar entries changed. */
-    static final byte[] CALENDAR_CHANGES = text("calendar-change/");
+    static final byte[] CALENDAR_CHANGES = ascii("calendar-change/");
 
     /** The prefix of the pictures' content. It sorts last, so that compacting the other records doesn't copy it. */
-    static final byte[] PICTURES = text("~picture/");
+    static final byte[] PICTURES = ascii("~picture/");
 
-    static final byte[] MESSAGE_PROGRESS = text("message-progress");
-    static final byte[] WEBHOOKS = text("webhooks");
+    static final byte[] MESSAGE_PROGRESS = ascii("message-progress");
+    public static final byte[] WEBHOOKS = ascii("webhooks");
 
     private static final List<byte[]> STATE = List.of(APPLIED, CLUSTER, OUTBOX, MESSAGE_PROGRESS, WEBHOOKS);
 
@@ -92,7 +92,7 @@ final class MetaKey {
             APPLICATIONS,
             DRAW_ENTRIES,
             DRAW_RESULTS,
-            OWN_TEXTS,
+            CUSTOM_TEXTS,
             MESSAGES,
             ANNOUNCEMENTS,
             CALENDAR_CHANGES,
@@ -107,7 +107,7 @@ final class MetaKey {
     }
 
     /** Returns whether the record concerns outgoing messages. */
-    static boolean isOfMessages(byte[] key) {
+    public static boolean isMessageKey(byte[] key) {
         return Arrays.equals(MESSAGE_PROGRESS, key) || startsWith(MESSAGES, key) || startsWith(ANNOUNCEMENTS, key);
     }
 
@@ -130,7 +130,7 @@ final class MetaKey {
     }
 
     static byte[] picture(String hash) {
-        return text(new String(PICTURES, StandardCharsets.US_ASCII) + hash);
+        return ascii(new String(PICTURES, StandardCharsets.US_ASCII) + hash);
     }
 
     private static byte[] numbered(byte[] prefix, long number) {
@@ -153,7 +153,7 @@ final class MetaKey {
         return ByteBuffer.wrap(key, prefix.length, Long.BYTES).getLong();
     }
 
-    private static byte[] text(String key) {
+    private static byte[] ascii(String key) {
         return key.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Encodes the non-protobuf records in {@link ColumnFamily#META}. Numbers take 8 bytes, and any string comes last. */
-final class MetaRecords {
+public final class MetaRecords {
 
     private MetaRecords() {}
 
@@ -24,7 +24,7 @@ final class MetaRecords {
         return Frame.wrap(MetaKey.HARD_STATE, payload);
     }
 
-    static HardState hardState(byte[] record) {
+    public static HardState decodeHardState(byte[] record) {
         ByteBuffer payload = open(MetaKey.HARD_STATE, record, Long.BYTES);
         long term = payload.getLong();
         String vote = StandardCharsets.US_ASCII.decode(payload).toString();
@@ -41,29 +41,29 @@ final class MetaRecords {
         return Frame.wrap(MetaKey.BASE, payload);
     }
 
-    static LogBase base(byte[] record) {
+    static LogBase decodeBase(byte[] record) {
         ByteBuffer payload = open(MetaKey.BASE, record, 3 * Long.BYTES);
         return new LogBase(new LogPosition(payload.getLong(), payload.getLong()), payload.getLong());
     }
 
-    static byte[] ofNumber(byte[] key, long number) {
+    static byte[] encodeNumber(byte[] key, long number) {
         return Frame.wrap(key, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
-    static long number(byte[] key, byte[] record) {
+    static long decodeNumber(byte[] key, byte[] record) {
         return open(key, record, Long.BYTES).getLong();
     }
 
-    static byte[] ofText(byte[] key, String text) {
+    static byte[] encodeText(byte[] key, String text) {
         return Frame.wrap(key, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    static String text(byte[] key, byte[] record) {
+    static String decodeText(byte[] key, byte[] record) {
         return StandardCharsets.US_ASCII.decode(open(key, record, 0)).toString();
     }
 
     private static ByteBuffer open(byte[] key, byte[] record, int bytesMin) {
-        ByteBuffer payload = Frame.open(ColumnFamily.META, key, record);
+        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.META, key, record);
         if (payload.remaining() < bytesMin) {
             throw new CorruptDataException(new String(key, StandardCharsets.US_ASCII) + " has " + payload.remaining()
                     + " bytes, at least " + bytesMin + " expected");

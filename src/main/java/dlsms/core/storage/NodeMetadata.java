@@ -13,34 +13,36 @@ import java.util.Optional;
  *
  * @param owner name of the node; empty if the first node that opens the folder becomes its owner
  */
-record NodeMetadata(Optional<String> owner, long disk, HardState hardState, LogBase base, MembershipAt membership) {
+public record NodeMetadata(
+        Optional<String> owner, long disk, HardState hardState, LogBase base, MembershipAt membership) {
 
     static NodeMetadata from(RocksFolder live, SnapshotMeta meta) {
-        HardState held = live.get(ColumnFamily.META, MetaKey.HARD_STATE)
-                .map(MetaRecords::hardState)
+        HardState stored = live.get(ColumnFamily.META, MetaKey.HARD_STATE)
+                .map(MetaRecords::decodeHardState)
                 .orElse(HardState.INITIAL);
         return new NodeMetadata(
-                live.get(ColumnFamily.META, MetaKey.IDENTITY).map(record -> MetaRecords.text(MetaKey.IDENTITY, record)),
+                live.get(ColumnFamily.META, MetaKey.IDENTITY)
+                        .map(record -> MetaRecords.decodeText(MetaKey.IDENTITY, record)),
                 live.get(ColumnFamily.META, MetaKey.DISK)
-                        .map(record -> MetaRecords.number(MetaKey.DISK, record))
-                        .orElseGet(RocksDatabase::newDisk),
-                atLeast(held, meta.base().position().term()),
+                        .map(record -> MetaRecords.decodeNumber(MetaKey.DISK, record))
+                        .orElseGet(RocksDatabase::newDiskId),
+                withTermAtLeast(stored, meta.base().position().term()),
                 meta.base(),
                 meta.membership());
     }
 
     // Raises the stored term to at least {@code term}, because a node refuses to start if its log has a later term than
     // its hard state. This is safe, since a later term without a vote promises nothing.
-    private static HardState atLeast(HardState held, long term) {
-        return held.term() >= term ? held : new HardState(term, Optional.empty());
+    private static HardState withTermAtLeast(HardState stored, long term) {
+        return stored.term() >= term ? stored : new HardState(term, Optional.empty());
     }
 
     /** Writes the records. When this method returns, they and everything written before are durable. */
-    void writeTo(RocksFolder staged) {
-        Batch batch = staged.batch();
+    public void writeTo(RocksFolder staged) {
+        RocksBatch batch = staged.batch();
         owner.ifPresent(
-                name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.ofText(MetaKey.IDENTITY, name)));
-        batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.ofNumber(MetaKey.DISK, disk));
+                name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.encodeText(MetaKey.IDENTITY, name)));
+        batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.encodeNumber(MetaKey.DISK, disk));
         batch.put(ColumnFamily.META, MetaKey.HARD_STATE, MetaRecords.encode(hardState));
         batch.put(ColumnFamily.META, MetaKey.BASE, MetaRecords.encode(base));
         Membership members = membership.membership();

@@ -50,7 +50,8 @@ public final class Outbox {
         if (index < 0 || entriesMax < 1) {
             throw new IllegalArgumentException("at most " + entriesMax + " entries after " + index);
         }
-        return database.watched(() -> database.reading(folder -> read(folder, index, entriesMax, bytesMax)));
+        return database.reportingCorruption(
+                () -> database.withFolder(folder -> read(folder, index, entriesMax, bytesMax)));
     }
 
     private static Batch read(RocksFolder folder, long index, int entriesMax, long bytesMax) {
@@ -62,7 +63,7 @@ public final class Outbox {
             long after = Math.max(index, OutboxExtent.read(folder).completeAfter());
             var entries = new ArrayList<OutboxEntry>();
             long bytes = 0;
-            for (cursor.at(BigEndianKeys.ofIndex(after + 1)); cursor.valid(); cursor.next()) {
+            for (cursor.seek(BigEndianKeys.ofIndex(after + 1)); cursor.isValid(); cursor.next()) {
                 byte[] key = cursor.key();
                 if (BigEndianKeys.index(ColumnFamily.EVENTS, key) > applied) {
                     break;
@@ -88,14 +89,15 @@ public final class Outbox {
      * @throws CorruptDataException if a record can't be read
      */
     public List<OutboxEntry> backwardsFrom(long index, long bytesMax) {
-        return database.watched(() -> database.reading(folder -> readBackwards(folder, index, bytesMax)));
+        return database.reportingCorruption(
+                () -> database.withFolder(folder -> readBackwards(folder, index, bytesMax)));
     }
 
     private static List<OutboxEntry> readBackwards(RocksFolder folder, long index, long bytesMax) {
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS)) {
             var entries = new ArrayList<OutboxEntry>();
             long bytes = 0;
-            for (cursor.atOrBefore(BigEndianKeys.ofIndex(index)); cursor.valid(); cursor.previous()) {
+            for (cursor.seekAtOrBefore(BigEndianKeys.ofIndex(index)); cursor.isValid(); cursor.previous()) {
                 byte[] record = cursor.value();
                 bytes += record.length;
                 if (!entries.isEmpty() && bytes > bytesMax) {
@@ -123,6 +125,6 @@ public final class Outbox {
     }
 
     private OutboxExtent extent() {
-        return database.watched(() -> database.reading(OutboxExtent::read));
+        return database.reportingCorruption(() -> database.withFolder(OutboxExtent::read));
     }
 }

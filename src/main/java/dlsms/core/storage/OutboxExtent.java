@@ -15,23 +15,21 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
     static OutboxExtent read(RocksFolder folder) {
         return folder.get(ColumnFamily.META, MetaKey.OUTBOX)
                 .map(OutboxExtent::decode)
-                .orElseGet(() -> counted(folder));
+                .orElseGet(() -> scan(folder));
     }
 
     // Computes the extent by scanning the outbox, for folders written before it was stored. Events before the oldest
     // one are unknown and count as missing.
-    private static OutboxExtent counted(RocksFolder folder) {
-        var counted = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
-        try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).first()) {
-            for (; cursor.valid(); cursor.next()) {
+    private static OutboxExtent scan(RocksFolder folder) {
+        var total = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
+        try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).seekToFirst()) {
+            for (; cursor.isValid(); cursor.next()) {
                 long before = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()) - 1;
-                counted = new OutboxExtent(
-                        Math.min(counted.completeAfter, before),
-                        counted.entries + 1,
-                        counted.bytes + cursor.value().length);
+                total = new OutboxExtent(
+                        Math.min(total.completeAfter, before), total.entries + 1, total.bytes + cursor.value().length);
             }
         }
-        return counted;
+        return total;
     }
 
     // Implemented explicitly, because generating a record's method at the first call slows down startup.
@@ -62,7 +60,7 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
     }
 
     /** Returns the extent after entries were added. */
-    OutboxExtent and(int moreEntries, long moreBytes) {
+    OutboxExtent plus(int moreEntries, long moreBytes) {
         return new OutboxExtent(completeAfter, entries + moreEntries, bytes + moreBytes);
     }
 

@@ -12,5 +12,5 @@ package dlsms.core.storage;
 record OutboxLimits(long entriesMax, long entriesStep, long bytesMax, long bytesStep) {
 
     static final OutboxLimits DEFAULT =
-            new OutboxLimits(SeatStore.OUTBOX_ENTRIES_MAX, 4_096, SeatStore.OUTBOX_BYTES_MAX, 8L << 20);
+            new OutboxLimits(LibraryStore.OUTBOX_ENTRIES_MAX, 4_096, LibraryStore.OUTBOX_BYTES_MAX, 8L << 20);
 }

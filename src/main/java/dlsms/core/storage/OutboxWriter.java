@@ -10,7 +10,7 @@ import java.util.List;
 final class OutboxWriter {
 
     /** The maximum number of expired entries that one write deletes. Later writes delete the rest. */
-    private static final int OLD_ENTRIES_PER_WRITE_MAX = 10_000;
+    private static final int EXPIRED_ENTRIES_PER_WRITE_MAX = 10_000;
 
     private final RocksDatabase database;
     private final OutboxLimits limits;
@@ -18,17 +18,17 @@ final class OutboxWriter {
 
     // Whether the extent is stored on disk. The record is missing in new folders and in folders that predate it.
     private boolean extentStored;
-    private long noneBeforeMicros; // no entry in the outbox has an earlier time stamp
+    private long trimmedBeforeMicros; // no entry in the outbox has an earlier time stamp
 
     OutboxWriter(RocksDatabase database, OutboxLimits limits) {
         this.database = database;
         this.limits = limits;
-        database.whenOpened(this::reread);
+        database.onOpen(this::reload);
     }
 
-    private void reread() {
-        noneBeforeMicros = 0;
-        extent = database.reading(OutboxExtent::read);
+    private void reload() {
+        trimmedBeforeMicros = 0;
+        extent = database.withFolder(OutboxExtent::read);
         extentStored = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
     }
 
@@ -36,14 +36,14 @@ final class OutboxWriter {
      * Deletes the oldest entries that were stamped before {@code stampMicros}. The caller must call {@link #write}
      * next.
      */
-    void dropBefore(Batch batch, long stampMicros) {
-        if (stampMicros <= noneBeforeMicros) {
+    void dropBefore(RocksBatch batch, long stampMicros) {
+        if (stampMicros <= trimmedBeforeMicros) {
             return;
         }
         long last = extent.completeAfter();
         int found = 0;
-        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).at(BigEndianKeys.ofIndex(last + 1))) {
-            for (; found < OLD_ENTRIES_PER_WRITE_MAX && cursor.valid(); cursor.next()) {
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(last + 1))) {
+            for (; found < EXPIRED_ENTRIES_PER_WRITE_MAX && cursor.isValid(); cursor.next()) {
                 EventsRecord entry =
                         Frame.unwrap(ColumnFamily.EVENTS, cursor.key(), cursor.value(), EventsRecord.parser());
                 if (entry.getStamp() >= stampMicros) {
@@ -57,18 +57,18 @@ final class OutboxWriter {
             deleteOldest(batch, last, Long.MAX_VALUE);
             extentStored = false;
         } else {
-            noneBeforeMicros = stampMicros;
+            trimmedBeforeMicros = stampMicros;
         }
     }
 
     /** @param appliedIndex last entry that the state has applied after these events */
-    void write(Batch batch, List<StateChange.EntryEvents> events, long appliedIndex) {
+    void write(RocksBatch batch, List<StateChange.EntryEvents> events, long appliedIndex) {
         OutboxExtent before = extent;
-        long more = 0;
+        long addedBytes = 0;
         for (StateChange.EntryEvents entry : events) {
-            more += entry.encoded().length + Frame.HEADER_BYTES;
+            addedBytes += entry.encoded().length + Frame.HEADER_BYTES;
         }
-        trim(batch, appliedIndex, more);
+        trim(batch, appliedIndex, addedBytes);
         for (StateChange.EntryEvents entry : events) {
             byte[] encoded = entry.encoded();
             batch.put(
@@ -77,29 +77,29 @@ final class OutboxWriter {
                     encoded.length,
                     payload -> payload.put(encoded));
         }
-        extent = extent.and(events.size(), more);
+        extent = extent.plus(events.size(), addedBytes);
         if (!extentStored || !extent.equals(before)) {
             batch.put(ColumnFamily.META, MetaKey.OUTBOX, extent.encode());
             extentStored = true;
         }
     }
 
-    /** Makes room for {@code more} bytes. */
-    private void trim(Batch batch, long appliedIndex, long more) {
+    /** Makes room for {@code addedBytes} bytes. */
+    private void trim(RocksBatch batch, long appliedIndex, long addedBytes) {
         long lastTooOld = appliedIndex - limits.entriesMax();
-        if (extent.bytes() + more > limits.bytesMax()) {
-            deleteOldest(batch, lastTooOld, limits.bytesMax() - limits.bytesStep() - more);
+        if (extent.bytes() + addedBytes > limits.bytesMax()) {
+            deleteOldest(batch, lastTooOld, limits.bytesMax() - limits.bytesStep() - addedBytes);
         } else if (lastTooOld - extent.completeAfter() >= limits.entriesStep()) {
             deleteOldest(batch, lastTooOld, Long.MAX_VALUE);
         }
     }
 
     /** Deletes events up to {@code lastTooOld}, then continues until at most {@code bytesLeft} bytes remain. */
-    private void deleteOldest(Batch batch, long lastTooOld, long bytesLeft) {
+    private void deleteOldest(RocksBatch batch, long lastTooOld, long bytesLeft) {
         long from = extent.completeAfter() + 1;
         long last = Math.max(extent.completeAfter(), lastTooOld);
-        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).at(BigEndianKeys.ofIndex(from))) {
-            for (; cursor.valid(); cursor.next()) {
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(from))) {
+            for (; cursor.isValid(); cursor.next()) {
                 long index = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key());
                 if (index > lastTooOld && extent.bytes() <= bytesLeft) {
                     break;

@@ -2,9 +2,9 @@ package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.ReservationCodec;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.ReservationRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,13 +20,13 @@ import java.util.Optional;
 final class PastRecords {
 
     static final byte BY_USER = 'u';
-    static final byte BY_NUMBER = 'n';
+    static final byte BY_ID = 'n';
 
     /**
      * Marks a reservation that has a room answer, so that an erasure need not read the user's whole history. The mark
      * stays until the reservation is deleted.
      */
-    static final byte ANSWERED = 'a';
+    static final byte HAS_ROOM_ANSWER = 'a';
 
     private final RocksDatabase database;
 
@@ -35,51 +35,51 @@ final class PastRecords {
     }
 
     /** Moves a live reservation to the history. */
-    void move(Batch batch, ReservationRecord reservation) {
+    void move(RocksBatch batch, ReservationRecord reservation) {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.getId()));
         var id = new ReservationId(reservation.getId());
         var user = new UserId(reservation.getUserId());
-        byte[] byUser = byUser(user, id);
-        batch.put(ColumnFamily.PAST, byUser, reservation);
-        batch.put(ColumnFamily.PAST, byNumber(id), Integer.BYTES, payload -> payload.putInt(user.value()));
+        byte[] userKey = userKey(user, id);
+        batch.put(ColumnFamily.PAST, userKey, reservation);
+        batch.put(ColumnFamily.PAST, idKey(id), Integer.BYTES, payload -> payload.putInt(user.value()));
         if (!reservation.getRoomAnswer().isEmpty()) {
-            batch.put(ColumnFamily.PAST, ofUser(ANSWERED, user, id), 0, payload -> {});
+            batch.put(ColumnFamily.PAST, key(HAS_ROOM_ANSWER, user, id), 0, payload -> {});
         }
     }
 
     /** Deletes a reservation, whether live or past. */
-    void drop(Batch batch, Reservation reservation) {
+    void drop(RocksBatch batch, Reservation reservation) {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
-        batch.delete(ColumnFamily.PAST, byUser(reservation.user(), reservation.id()));
-        batch.delete(ColumnFamily.PAST, byNumber(reservation.id()));
-        batch.delete(ColumnFamily.PAST, ofUser(ANSWERED, reservation.user(), reservation.id()));
+        batch.delete(ColumnFamily.PAST, userKey(reservation.user(), reservation.id()));
+        batch.delete(ColumnFamily.PAST, idKey(reservation.id()));
+        batch.delete(ColumnFamily.PAST, key(HAS_ROOM_ANSWER, reservation.user(), reservation.id()));
     }
 
     Optional<Reservation> find(ReservationId id) {
-        byte[] byNumber = byNumber(id);
-        return database.get(ColumnFamily.PAST, byNumber).flatMap(record -> find(byNumber, record));
+        byte[] idKey = idKey(id);
+        return database.get(ColumnFamily.PAST, idKey).flatMap(record -> find(idKey, record));
     }
 
     /** Returns the reservation that an id index entry points to. */
-    private Optional<Reservation> find(byte[] byNumber, byte[] record) {
-        ReservationId id = numberOf(byNumber);
-        UserId user = userOf(byNumber, record);
-        byte[] byUser = byUser(user, id);
-        Optional<byte[]> found = database.get(ColumnFamily.PAST, byUser);
+    private Optional<Reservation> find(byte[] idKey, byte[] record) {
+        ReservationId id = idOf(idKey);
+        UserId user = userOf(idKey, record);
+        byte[] userKey = userKey(user, id);
+        Optional<byte[]> found = database.get(ColumnFamily.PAST, userKey);
         // The reservation may have been deleted between the two reads.
-        if (found.isEmpty() && database.get(ColumnFamily.PAST, byNumber).isPresent()) {
+        if (found.isEmpty() && database.get(ColumnFamily.PAST, idKey).isPresent()) {
             throw new CorruptDataException(
                     "past reservation " + id + " of user " + user + " is missing, though its number is there");
         }
-        return found.map(bytes -> decode(byUser, bytes));
+        return found.map(bytes -> decode(userKey, bytes));
     }
 
     List<Reservation> withRoomAnswer(UserId user) {
         var found = new ArrayList<Reservation>();
-        byte[] prefix = prefix(ANSWERED, user);
-        byte[] end = ofUser(ANSWERED, user, new ReservationId(Integer.MAX_VALUE));
+        byte[] prefix = prefix(HAS_ROOM_ANSWER, user);
+        byte[] end = key(HAS_ROOM_ANSWER, user, new ReservationId(Integer.MAX_VALUE));
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
-            for (cursor.at(prefix); cursor.valid(); cursor.next()) {
+            for (cursor.seek(prefix); cursor.isValid(); cursor.next()) {
                 var id = new ReservationId(ByteBuffer.wrap(cursor.key()).getInt(prefix.length));
                 find(id).filter(Reservation::hasRoomAnswer).ifPresent(found::add);
             }
@@ -87,12 +87,12 @@ final class PastRecords {
         return found;
     }
 
-    List<Reservation> of(UserId user, int max) {
+    List<Reservation> findByUser(UserId user, int max) {
         var found = new ArrayList<Reservation>();
         byte[] prefix = prefix(BY_USER, user);
-        byte[] newest = byUser(user, new ReservationId(Integer.MAX_VALUE));
-        try (Cursor cursor = database.cursor(ColumnFamily.PAST).atOrBefore(newest)) {
-            while (found.size() < max && cursor.validWithin(prefix)) {
+        byte[] newest = userKey(user, new ReservationId(Integer.MAX_VALUE));
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(newest)) {
+            while (found.size() < max && cursor.isValidWithin(prefix)) {
                 found.add(decode(cursor.key(), cursor.value()));
                 cursor.previous();
             }
@@ -107,9 +107,9 @@ final class PastRecords {
      */
     List<Reservation> upTo(ReservationId last, int max) {
         var found = new ArrayList<Reservation>();
-        byte[] prefix = {BY_NUMBER};
-        try (Cursor cursor = database.cursor(ColumnFamily.PAST).atOrBefore(byNumber(last))) {
-            while (found.size() < max && cursor.validWithin(prefix)) {
+        byte[] prefix = {BY_ID};
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(idKey(last))) {
+            while (found.size() < max && cursor.isValidWithin(prefix)) {
                 find(cursor.key(), cursor.value()).ifPresent(found::add);
                 cursor.previous();
             }
@@ -120,10 +120,10 @@ final class PastRecords {
     /** Returns the reservations of all users in a range of ids, both bounds included. */
     List<Reservation> between(ReservationId first, ReservationId last) {
         var found = new ArrayList<Reservation>();
-        byte[] lastKey = byNumber(last);
+        byte[] lastKey = idKey(last);
         byte[] end = Arrays.copyOf(lastKey, lastKey.length + 1);
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
-            for (cursor.at(byNumber(first)); cursor.valid(); cursor.next()) {
+            for (cursor.seek(idKey(first)); cursor.isValid(); cursor.next()) {
                 find(cursor.key(), cursor.value()).ifPresent(found::add);
             }
         }
@@ -135,23 +135,23 @@ final class PastRecords {
     }
 
     /** Decodes the user from an entry of the id index. */
-    static UserId userOf(byte[] byNumber, byte[] record) {
-        ByteBuffer payload = Frame.open(ColumnFamily.PAST, byNumber, record);
+    static UserId userOf(byte[] idKey, byte[] record) {
+        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.PAST, idKey, record);
         if (payload.remaining() != Integer.BYTES) {
             throw new CorruptDataException("a past number leads to " + payload.remaining() + " bytes, expected 4");
         }
         return new UserId(payload.getInt());
     }
 
-    static ReservationId numberOf(byte[] byNumber) {
-        if (byNumber.length != 1 + Integer.BYTES) {
-            throw new CorruptDataException("a past number has a key of " + byNumber.length + " bytes, expected 5");
+    static ReservationId idOf(byte[] idKey) {
+        if (idKey.length != 1 + Integer.BYTES) {
+            throw new CorruptDataException("a past number has a key of " + idKey.length + " bytes, expected 5");
         }
-        return new ReservationId(ByteBuffer.wrap(byNumber, 1, Integer.BYTES).getInt());
+        return new ReservationId(ByteBuffer.wrap(idKey, 1, Integer.BYTES).getInt());
     }
 
-    static byte[] byUser(UserId user, ReservationId id) {
-        return ofUser(BY_USER, user, id);
+    static byte[] userKey(UserId user, ReservationId id) {
+        return key(BY_USER, user, id);
     }
 
     private static byte[] prefix(byte kind, UserId user) {
@@ -161,7 +161,7 @@ final class PastRecords {
                 .array();
     }
 
-    static byte[] ofUser(byte kind, UserId user, ReservationId id) {
+    static byte[] key(byte kind, UserId user, ReservationId id) {
         return ByteBuffer.allocate(1 + 2 * Integer.BYTES)
                 .put(kind)
                 .putInt(user.value())
@@ -169,9 +169,9 @@ final class PastRecords {
                 .array();
     }
 
-    static byte[] byNumber(ReservationId id) {
+    static byte[] idKey(ReservationId id) {
         return ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(BY_NUMBER)
+                .put(BY_ID)
                 .putInt(id.value())
                 .array();
     }

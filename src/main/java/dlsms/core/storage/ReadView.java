@@ -25,9 +25,9 @@ final class ReadView implements AutoCloseable {
      *
      * @throws IllegalStateException if {@link RocksSnapshots#READERS_MAX} snapshots are open
      */
-    static ReadView now(RocksDatabase database) {
-        return database.reading(folder -> {
-            if (folder.pins() >= RocksSnapshots.READERS_MAX) {
+    static ReadView open(RocksDatabase database) {
+        return database.withFolder(folder -> {
+            if (folder.pinCount() >= RocksSnapshots.READERS_MAX) {
                 throw new IllegalStateException(RocksSnapshots.READERS_MAX + " snapshots are being read already");
             }
             return new ReadView(database, folder);
@@ -35,24 +35,24 @@ final class ReadView implements AutoCloseable {
     }
 
     Optional<byte[]> get(ColumnFamily family, byte[] key) {
-        return withOpenFolder(open -> open.get(family, key, snapshot));
+        return withOpenFolder(current -> current.get(family, key, snapshot));
     }
 
-    /** Runs {@code question}, which must be quick, with a cursor over the column family. */
-    <R> R over(ColumnFamily family, Function<Cursor, R> question) {
-        return withOpenFolder(open -> {
-            try (Cursor cursor = open.cursor(family, snapshot)) {
-                return question.apply(cursor);
+    /** Runs {@code query}, which must be quick, with a cursor over the column family. */
+    <R> R withCursor(ColumnFamily family, Function<Cursor, R> query) {
+        return withOpenFolder(current -> {
+            try (Cursor cursor = current.cursor(family, snapshot)) {
+                return query.apply(cursor);
             }
         });
     }
 
-    private <R> R withOpenFolder(Function<RocksFolder, R> question) {
-        return database.watched(() -> database.reading(open -> {
-            if (open != folder) {
+    private <R> R withOpenFolder(Function<RocksFolder, R> query) {
+        return database.reportingCorruption(() -> database.withFolder(current -> {
+            if (current != folder) {
                 throw new IllegalStateException("the database was opened anew: the moment that was read is gone");
             }
-            return question.apply(open);
+            return query.apply(current);
         }));
     }
 

@@ -4,21 +4,21 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.RecordCodec;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.wire.command.ReservationRecord;
 import dlsms.wire.command.SeatRecord;
 import dlsms.wire.command.StoredAllocation;
@@ -38,9 +38,9 @@ import java.util.Optional;
  * Describes how each kind of record is stored: as protobuf, keyed by its id. The store, snapshots, backups and
  * verification all use this description.
  */
-final class RecordKind<R extends StateRecord, M extends Message> {
+public final class RecordKind<R extends StateRecord, M extends Message> {
 
-    static final RecordKind<User, UserRecord> USER =
+    public static final RecordKind<User, UserRecord> USER =
             new RecordKind<>(User.class, ColumnFamily.USERS, UserRecord.parser());
 
     static final RecordKind<Seat, SeatRecord> SEAT =
@@ -79,8 +79,8 @@ final class RecordKind<R extends StateRecord, M extends Message> {
     static final RecordKind<DrawResult, StoredDrawResult> DRAW_RESULT =
             inMeta(DrawResult.class, MetaKey.DRAW_RESULTS, StoredDrawResult.parser());
 
-    static final RecordKind<OwnTexts, StoredTexts> OWN_TEXTS =
-            inMeta(OwnTexts.class, MetaKey.OWN_TEXTS, StoredTexts.parser());
+    static final RecordKind<CustomTexts, StoredTexts> CUSTOM_TEXTS =
+            inMeta(CustomTexts.class, MetaKey.CUSTOM_TEXTS, StoredTexts.parser());
 
     /** All kinds, ordered so that records refer only to records of earlier kinds. */
     static final List<RecordKind<?, ?>> ALL = List.of(
@@ -97,7 +97,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
             APPLICATION,
             DRAW_ENTRY,
             DRAW_RESULT,
-            OWN_TEXTS);
+            CUSTOM_TEXTS);
 
     private final Class<R> type;
     private final ColumnFamily family;
@@ -143,7 +143,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
             case Application application -> APPLICATION;
             case DrawEntry entry -> DRAW_ENTRY;
             case DrawResult result -> DRAW_RESULT;
-            case OwnTexts own -> OWN_TEXTS;
+            case CustomTexts own -> CUSTOM_TEXTS;
         };
     }
 
@@ -156,7 +156,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
         return prefix;
     }
 
-    byte[] key(int number) {
+    public byte[] key(int number) {
         return ByteBuffer.allocate(prefix.length + Integer.BYTES)
                 .put(prefix)
                 .putInt(number)
@@ -164,7 +164,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
     }
 
     /** @throws CorruptDataException if the record can't be decoded or was not written under this key */
-    R read(byte[] key, byte[] record) {
+    public R read(byte[] key, byte[] record) {
         return type.cast(RecordCodec.decode(Frame.unwrap(family, key, record, parser)));
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.core.storage;
 
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.raft.LogPosition;
 
 /**

@@ -26,17 +26,17 @@ import org.rocksdb.Statistics;
 public final class RocksDatabase implements Disk, AutoCloseable {
 
     private final Path dataDir;
-    private final NodeId self;
+    private final NodeId ownerName;
     private final Optional<Statistics> statistics;
     private final FolderLock lock;
     private final LiveFolder folders;
     private final RocksStaging staging;
-    private final List<Runnable> rereads = new ArrayList<>();
+    private final List<Runnable> openListeners = new ArrayList<>();
 
     private final CompletableFuture<Void> damaged = new CompletableFuture<>();
 
     // Prevents the database from being closed while it is in use (see {@link RocksFolder}). Users hold the read lock.
-    private final ReadWriteLock closing = new ReentrantReadWriteLock();
+    private final ReadWriteLock openLock = new ReentrantReadWriteLock();
     private Optional<RocksFolder> live = Optional.empty();
     private boolean closed;
     private volatile boolean failed;
@@ -50,20 +50,21 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * @throws CorruptDataException if it can't be read
      * @throws DiskException if it can't be written
      */
-    public RocksDatabase(Path dataDir, NodeId self) {
-        this(dataDir, self, Optional.empty());
+    public RocksDatabase(Path dataDir, NodeId ownerName) {
+        this(dataDir, ownerName, Optional.empty());
     }
 
-    RocksDatabase(Path dataDir, NodeId self, Optional<Statistics> statistics) {
+    RocksDatabase(Path dataDir, NodeId ownerName, Optional<Statistics> statistics) {
         this.dataDir = dataDir;
-        this.self = self;
+        this.ownerName = ownerName;
         this.statistics = statistics;
         lock = new FolderLock(dataDir);
         folders = new LiveFolder(dataDir);
         staging = new RocksStaging(dataDir, folders);
         try {
             open();
-            staging.dropUnlessAheadOf(reading(AppliedRecords::read).position().index());
+            staging.dropUnlessAheadOf(
+                    withFolder(AppliedRecords::read).position().index());
         } catch (RuntimeException e) {
             close();
             throw FolderOwner.explain(dataDir, e);
@@ -71,7 +72,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     private void open() {
-        folders.confirm();
+        folders.resolveAndSync();
         boolean reopening = disk != 0;
         var options = new RocksOptions();
         // When reopening, don't recreate a missing database, because this process still relies on the data it read
@@ -87,11 +88,11 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         opened.flush();
         FolderFiles.syncFolder(dataDir);
         failed = false;
-        folders.clean();
-        disk = found.disk().orElseGet(RocksDatabase::newDisk);
+        folders.deleteLeftovers();
+        disk = found.disk().orElseGet(RocksDatabase::newDiskId);
         writeIdentityIfMissing(found);
-        forgetStaging();
-        rereads.forEach(Runnable::run);
+        deleteStagingRecord();
+        openListeners.forEach(Runnable::run);
     }
 
     /**
@@ -101,7 +102,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     private FolderIdentity checkIdentity(RocksFolder opened, boolean reopening) {
         try {
             FolderIdentity found = FolderIdentity.read(opened);
-            found.requireOwner(self, dataDir);
+            found.requireOwner(ownerName, dataDir);
             if (reopening) {
                 found.requireDisk(disk, dataDir);
             }
@@ -113,25 +114,25 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     private void writeIdentityIfMissing(FolderIdentity found) {
-        if (found.isWhole()) {
+        if (found.isComplete()) {
             return;
         }
-        var identity = new FolderIdentity(Optional.of(self.value()), Optional.of(disk));
-        Batch batch = batch();
+        var identity = new FolderIdentity(Optional.of(ownerName.value()), Optional.of(disk));
+        RocksBatch batch = batch();
         identity.put(batch);
         writeSynced(batch);
     }
 
     // Deletes the staging record that remains after a staged database has become live.
-    private void forgetStaging() {
+    private void deleteStagingRecord() {
         if (get(ColumnFamily.META, MetaKey.STAGING).isPresent()) {
-            Batch batch = batch();
+            RocksBatch batch = batch();
             batch.delete(ColumnFamily.META, MetaKey.STAGING);
             write(batch);
         }
     }
 
-    static long newDisk() {
+    public static long newDiskId() {
         return new SecureRandom().nextLong(1, Long.MAX_VALUE);
     }
 
@@ -155,9 +156,9 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * Runs a read and reports corrupt data through {@link #damaged}. Needed outside the main loop's thread, where an
      * exception would fail only that read.
      */
-    <R> R watched(Supplier<R> question) {
+    <R> R reportingCorruption(Supplier<R> query) {
         try {
-            return question.get();
+            return query.get();
         } catch (CorruptDataException e) {
             damaged.completeExceptionally(e);
             throw e;
@@ -165,19 +166,21 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /** Returns the name of the node that owns the folder. */
-    String self() {
-        return self.value();
+    public String ownerName() {
+        return ownerName.value();
     }
 
     /** Returns the node that owns the folder. */
     public NodeId owner() {
-        return self;
+        return ownerName;
     }
 
-    /** Runs {@code reread} now, and again whenever the database is reopened or replaced, on the thread that does so. */
-    void whenOpened(Runnable reread) {
-        rereads.add(reread);
-        reread.run();
+    /**
+     * Runs {@code listener} now, and again whenever the database is reopened or replaced, on the thread that does so.
+     */
+    void onOpen(Runnable listener) {
+        openListeners.add(listener);
+        listener.run();
     }
 
     /** Returns the id of the cluster to which this state belongs; empty until the cluster is founded. Thread-safe. */
@@ -192,7 +195,9 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * Thread-safe.
      */
     public List<String> formerClusterIds() {
-        return reading(StoppedNode::cluster).map(StoppedNode::formerIds).orElse(List.of());
+        return withFolder(StoppedNodeSummary::cluster)
+                .map(StoppedNodeSummary::formerIds)
+                .orElse(List.of());
     }
 
     /** @throws WrongDataFolderException if the state belongs to another cluster */
@@ -208,96 +213,96 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         return staging;
     }
 
-    /** Runs {@code question}, which must be quick, and keeps the database open until it returns. */
-    <R> R reading(Function<RocksFolder, R> question) {
-        RocksFolder folder = hold();
+    /** Runs {@code query}, which must be quick, and keeps the database open until it returns. */
+    public <R> R withFolder(Function<RocksFolder, R> query) {
+        RocksFolder folder = acquire();
         try {
-            return question.apply(folder);
+            return query.apply(folder);
         } finally {
-            letGo();
+            releaseLock();
         }
     }
 
-    Optional<byte[]> get(ColumnFamily family, byte[] key) {
-        return reading(folder -> folder.get(family, key));
+    public Optional<byte[]> get(ColumnFamily family, byte[] key) {
+        return withFolder(folder -> folder.get(family, key));
     }
 
     /** Opens a cursor, which must be closed by the same thread. */
     Cursor cursor(ColumnFamily family) {
-        return hold().cursor(family, this::letGo);
+        return acquire().cursor(family, this::releaseLock);
     }
 
     /** See {@link RocksFolder#cursorBefore}. */
     Cursor cursorBefore(ColumnFamily family, byte[] end) {
-        return hold().cursorBefore(family, end, this::letGo);
+        return acquire().cursorBefore(family, end, this::releaseLock);
     }
 
     /** Creates an empty batch, which must be written before the live database is replaced. */
-    Batch batch() {
-        return reading(RocksFolder::batch);
+    public RocksBatch batch() {
+        return withFolder(RocksFolder::batch);
     }
 
     /** See {@link RocksFolder#writeSynced}. */
-    void writeSynced(Batch batch) {
-        writing(folder -> folder.writeSynced(batch));
+    public void writeSynced(RocksBatch batch) {
+        runWrite(folder -> folder.writeSynced(batch));
     }
 
     /** See {@link RocksFolder#write}. */
-    void write(Batch batch) {
-        writing(folder -> folder.write(batch));
+    void write(RocksBatch batch) {
+        runWrite(folder -> folder.write(batch));
     }
 
     /** See {@link RocksFolder#deleteFiles}. */
     void deleteFiles(ColumnFamily family, byte[] from, byte[] to) {
-        writing(folder -> folder.deleteFiles(family, from, to));
+        runWrite(folder -> folder.deleteFiles(family, from, to));
     }
 
     /** See {@link RocksFolder#flush}. */
     void flush() {
-        writing(RocksFolder::flush);
+        runWrite(RocksFolder::flush);
     }
 
     /** Releases a snapshot of {@code folder} if that database is still open. */
-    void release(RocksFolder folder, Snapshot moment) {
-        closing.readLock().lock();
+    void release(RocksFolder folder, Snapshot snapshot) {
+        openLock.readLock().lock();
         try {
             if (live.filter(open -> open == folder).isPresent()) {
-                folder.unpin(moment);
+                folder.unpin(snapshot);
             }
         } finally {
-            closing.readLock().unlock();
+            openLock.readLock().unlock();
         }
     }
 
-    private interface Use {
-        void of(RocksFolder folder);
+    private interface FolderAction {
+        void run(RocksFolder folder);
     }
 
-    private void using(Use use) {
-        reading(folder -> {
-            use.of(folder);
+    private void useFolder(FolderAction action) {
+        withFolder(folder -> {
+            action.run(folder);
             return folder;
         });
     }
 
     // Runs a write, unless an earlier write has failed. A failed write may be only partly on disk, so later writes
     // could depend on missing data.
-    private void writing(Use write) {
+    private void runWrite(FolderAction write) {
         if (failed) {
             throw new DiskException("an earlier write to " + dataDir + " has failed");
         }
         try {
-            using(write);
+            useFolder(write);
         } catch (DiskException e) {
             failed = true;
             throw e;
         }
     }
 
-    private RocksFolder hold() {
-        closing.readLock().lock();
+    private RocksFolder acquire() {
+        openLock.readLock().lock();
         if (closed || live.isEmpty()) {
-            closing.readLock().unlock();
+            openLock.readLock().unlock();
             throw closed
                     ? new IllegalStateException("the data folder " + dataDir + " is closed")
                     : new DiskException("the data folder " + dataDir + " could not be opened anew");
@@ -305,14 +310,14 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         return live.get();
     }
 
-    private void letGo() {
-        closing.readLock().unlock();
+    private void releaseLock() {
+        openLock.readLock().unlock();
     }
 
     @Override
     public void probe() {
-        Batch batch = batch();
-        batch.put(ColumnFamily.META, MetaKey.PROBE, MetaRecords.ofNumber(MetaKey.PROBE, disk));
+        RocksBatch batch = batch();
+        batch.put(ColumnFamily.META, MetaKey.PROBE, MetaRecords.encodeNumber(MetaKey.PROBE, disk));
         writeSynced(batch);
     }
 
@@ -327,7 +332,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     public void reopen() {
         folders.requireLive();
         FolderFiles.tryWrite(dataDir);
-        staging.letGo();
+        staging.release();
         exclusively(() -> {
             closeLive();
             open();
@@ -342,9 +347,9 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     @Override
     public void install(SnapshotMeta meta) {
         try {
-            staging.handOver(
+            staging.makeLive(
                     meta,
-                    reading(folder -> NodeMetadata.from(folder, meta)),
+                    withFolder(folder -> NodeMetadata.from(folder, meta)),
                     () -> exclusively(() -> {
                         closeLive();
                         open();
@@ -357,15 +362,15 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     /** See {@link RocksFolder#purge}. Must not be called on the main loop's thread. */
     void purge() {
-        using(RocksFolder::purge);
+        useFolder(RocksFolder::purge);
     }
 
     // Takes the write lock. A running purge is cancelled first, because it holds the read lock for a long time.
     private void lockExclusively() {
-        closing.readLock().lock();
+        openLock.readLock().lock();
         live.ifPresent(RocksFolder::cancelPurge);
-        closing.readLock().unlock();
-        closing.writeLock().lock();
+        openLock.readLock().unlock();
+        openLock.writeLock().lock();
     }
 
     private void exclusively(Runnable work) {
@@ -376,7 +381,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
             }
             work.run();
         } finally {
-            closing.writeLock().unlock();
+            openLock.writeLock().unlock();
         }
     }
 
@@ -397,7 +402,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
                 lock.close();
             }
         } finally {
-            closing.writeLock().unlock();
+            openLock.writeLock().unlock();
         }
     }
 }

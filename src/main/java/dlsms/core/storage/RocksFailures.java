@@ -10,14 +10,14 @@ final class RocksFailures {
 
     private RocksFailures() {}
 
-    static RuntimeException reading(String what, RocksDBException e) {
+    static RuntimeException readFailure(String what, RocksDBException e) {
         // A missing database file means corrupt data, not a failing disk.
-        boolean disk = code(e) == Code.IOError && !e.getMessage().contains("No such file");
+        boolean isDiskFailure = code(e) == Code.IOError && !e.getMessage().contains("No such file");
         String message = what + " can't be read: " + oneLine(e);
-        return disk ? new DiskException(message, e) : new CorruptDataException(message, e);
+        return isDiskFailure ? new DiskException(message, e) : new CorruptDataException(message, e);
     }
 
-    static RuntimeException writing(RocksDBException e) {
+    static RuntimeException writeFailure(RocksDBException e) {
         if (code(e) == Code.Corruption) {
             return new CorruptDataException("the database can't be written: " + oneLine(e), e);
         }

@@ -29,7 +29,7 @@ import org.rocksdb.WriteOptions;
  * An open RocksDB database. Thread-safe, but callers must ensure that it isn't used after it is closed, because access
  * to freed native memory crashes the process.
  */
-final class RocksFolder implements AutoCloseable {
+public final class RocksFolder implements AutoCloseable {
 
     private final Path folder;
     private final Deque<Runnable> closers = new ArrayDeque<>();
@@ -37,9 +37,9 @@ final class RocksFolder implements AutoCloseable {
     private final int[] familyIds = new int[ColumnFamily.values().length];
     private final Set<Snapshot> pinned = ConcurrentHashMap.newKeySet();
     private final RocksDB database;
-    private final WriteOptions synced;
-    private final WriteOptions unsynced;
-    private final CompactRangeOptions purging;
+    private final WriteOptions syncedOptions;
+    private final WriteOptions unsyncedOptions;
+    private final CompactRangeOptions purgeOptions;
 
     private interface Opener {
         RocksDB open(RocksOptions options, List<ColumnFamilyHandle> opened) throws RocksDBException;
@@ -51,15 +51,15 @@ final class RocksFolder implements AutoCloseable {
         try {
             JournalCheck.check(folder);
             database = open(options, opener);
-            synced = new WriteOptions().setSync(true);
-            closers.push(synced::close);
-            unsynced = new WriteOptions();
-            closers.push(unsynced::close);
-            purging = new CompactRangeOptions()
+            syncedOptions = new WriteOptions().setSync(true);
+            closers.push(syncedOptions::close);
+            unsyncedOptions = new WriteOptions();
+            closers.push(unsyncedOptions::close);
+            purgeOptions = new CompactRangeOptions()
                     .setCanceled(false)
                     .setExclusiveManualCompaction(false)
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
-            closers.push(purging::close);
+            closers.push(purgeOptions::close);
             closers.push(() -> List.copyOf(pinned).forEach(this::unpin));
         } catch (RuntimeException e) {
             close();
@@ -73,18 +73,19 @@ final class RocksFolder implements AutoCloseable {
      * @throws CorruptDataException if it can't be read
      * @throws DiskException if it can't be written
      */
-    static RocksFolder open(Path folder, RocksOptions options) {
+    public static RocksFolder open(Path folder, RocksOptions options) {
         return new RocksFolder(
                 folder,
                 options,
-                (set, opened) -> RocksDB.open(set.database(), folder.toString(), set.families(), opened));
+                (rocksOptions, opened) ->
+                        RocksDB.open(rocksOptions.database(), folder.toString(), rocksOptions.families(), opened));
     }
 
-    /** Opens an existing database without changing it. RocksDB's log messages go to {@code messages}. */
-    static RocksFolder readOnly(Path folder, Path messages) {
-        return new RocksFolder(folder, new RocksOptions(), (set, opened) -> {
-            set.database().setDbLogDir(messages.toString());
-            return RocksDB.openReadOnly(set.database(), folder.toString(), set.families(), opened);
+    /** Opens an existing database without changing it. RocksDB's log messages go to {@code infoLogFolder}. */
+    public static RocksFolder readOnly(Path folder, Path infoLogFolder) {
+        return new RocksFolder(folder, new RocksOptions(), (rocksOptions, opened) -> {
+            rocksOptions.database().setDbLogDir(infoLogFolder.toString());
+            return RocksDB.openReadOnly(rocksOptions.database(), folder.toString(), rocksOptions.families(), opened);
         });
     }
 
@@ -101,7 +102,7 @@ final class RocksFolder implements AutoCloseable {
             }
             return result;
         } catch (RocksDBException e) {
-            throw RocksFailures.reading("data folder " + folder, e);
+            throw RocksFailures.readFailure("data folder " + folder, e);
         }
     }
 
@@ -109,91 +110,91 @@ final class RocksFolder implements AutoCloseable {
         return folder;
     }
 
-    Optional<byte[]> get(ColumnFamily family, byte[] key) {
+    public Optional<byte[]> get(ColumnFamily family, byte[] key) {
         try {
             return Optional.ofNullable(database.get(handles.get(family), key));
         } catch (RocksDBException e) {
-            throw RocksFailures.reading(family.label(), e);
+            throw RocksFailures.readFailure(family.label(), e);
         }
     }
 
-    Cursor cursor(ColumnFamily family) {
+    public Cursor cursor(ColumnFamily family) {
         return cursor(family, () -> {});
     }
 
-    Cursor cursor(ColumnFamily family, Runnable whenClosed) {
-        return new Cursor(family, database.newIterator(handles.get(family)), whenClosed);
+    Cursor cursor(ColumnFamily family, Runnable onClose) {
+        return new Cursor(family, database.newIterator(handles.get(family)), onClose);
     }
 
     /**
      * Opens a cursor that sees only the keys before {@code end}, so that it doesn't scan the deleted keys after them.
      */
-    Cursor cursorBefore(ColumnFamily family, byte[] end, Runnable whenClosed) {
+    Cursor cursorBefore(ColumnFamily family, byte[] end, Runnable onClose) {
         var bound = new Slice(end);
         ReadOptions options = new ReadOptions().setIterateUpperBound(bound);
         return new Cursor(family, database.newIterator(handles.get(family), options), () -> {
             options.close();
             bound.close();
-            whenClosed.run();
+            onClose.run();
         });
     }
 
     /** Opens a snapshot, which stays readable until it is released or the database is closed. */
     Snapshot pin() {
-        Snapshot moment = database.getSnapshot();
-        pinned.add(moment);
-        return moment;
+        Snapshot snapshot = database.getSnapshot();
+        pinned.add(snapshot);
+        return snapshot;
     }
 
     /** Releases a snapshot. Releasing twice has no effect. */
-    void unpin(Snapshot moment) {
-        if (pinned.remove(moment)) {
-            database.releaseSnapshot(moment);
+    void unpin(Snapshot snapshot) {
+        if (pinned.remove(snapshot)) {
+            database.releaseSnapshot(snapshot);
         }
     }
 
     /** Returns the number of open snapshots. */
-    int pins() {
+    int pinCount() {
         return pinned.size();
     }
 
-    Optional<byte[]> get(ColumnFamily family, byte[] key, Snapshot moment) {
-        try (var options = new ReadOptions().setSnapshot(moment)) {
+    Optional<byte[]> get(ColumnFamily family, byte[] key, Snapshot snapshot) {
+        try (var options = new ReadOptions().setSnapshot(snapshot)) {
             return Optional.ofNullable(database.get(handles.get(family), options, key));
         } catch (RocksDBException e) {
-            throw RocksFailures.reading(family.label(), e);
+            throw RocksFailures.readFailure(family.label(), e);
         }
     }
 
-    Cursor cursor(ColumnFamily family, Snapshot moment) {
+    Cursor cursor(ColumnFamily family, Snapshot snapshot) {
         // The data is read once, sequentially, so it must not evict useful blocks from the cache.
-        ReadOptions options = new ReadOptions().setSnapshot(moment).setFillCache(false);
+        ReadOptions options = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
         return new Cursor(family, database.newIterator(handles.get(family), options), options::close);
     }
 
     /** Creates an empty batch for this database. */
-    Batch batch() {
-        return new Batch(familyIds);
+    public RocksBatch batch() {
+        return new RocksBatch(familyIds);
     }
 
     /** Writes a batch atomically. When this method returns, the batch and all earlier writes survive a power cut. */
-    void writeSynced(Batch batch) {
-        write(batch, synced);
+    void writeSynced(RocksBatch batch) {
+        write(batch, syncedOptions);
     }
 
     /**
      * Writes a batch atomically, without a sync. The data survives a process crash, but survives a power cut only after
      * the next synced write.
      */
-    void write(Batch batch) {
-        write(batch, unsynced);
+    public void write(RocksBatch batch) {
+        write(batch, unsyncedOptions);
     }
 
-    private void write(Batch batch, WriteOptions options) {
+    private void write(RocksBatch batch, WriteOptions options) {
         try (var encoded = new WriteBatch(batch.encoded())) {
             database.write(options, encoded);
         } catch (RocksDBException e) {
-            throw RocksFailures.writing(e);
+            throw RocksFailures.writeFailure(e);
         }
     }
 
@@ -205,7 +206,7 @@ final class RocksFolder implements AutoCloseable {
         try {
             database.deleteFilesInRanges(handles.get(family), List.of(from, to), false);
         } catch (RocksDBException e) {
-            throw RocksFailures.writing(e);
+            throw RocksFailures.writeFailure(e);
         }
     }
 
@@ -234,16 +235,16 @@ final class RocksFolder implements AutoCloseable {
         try {
             database.verifyChecksum();
         } catch (RocksDBException e) {
-            throw RocksFailures.reading("tables", e);
+            throw RocksFailures.readFailure("tables", e);
         }
     }
 
     /** Durably writes the in-memory write buffers to new files, as RocksDB does when a buffer is full. */
-    void flush() {
+    public void flush() {
         try (var options = new FlushOptions().setWaitForFlush(true)) {
             database.flush(options, List.copyOf(handles.values()));
         } catch (RocksDBException e) {
-            throw RocksFailures.writing(e);
+            throw RocksFailures.writeFailure(e);
         }
     }
 
@@ -254,16 +255,16 @@ final class RocksFolder implements AutoCloseable {
         flush();
         try {
             for (ColumnFamilyHandle handle : handles.values()) {
-                database.compactRange(handle, null, null, purging);
+                database.compactRange(handle, null, null, purgeOptions);
             }
         } catch (RocksDBException e) {
-            throw RocksFailures.writing(e);
+            throw RocksFailures.writeFailure(e);
         }
     }
 
     /** Cancels a running {@link #purge} and all future ones, so that the database can be closed. */
     void cancelPurge() {
-        purging.setCanceled(true);
+        purgeOptions.setCanceled(true);
     }
 
     /** Closes everything in reverse order. Closing twice has no effect. */

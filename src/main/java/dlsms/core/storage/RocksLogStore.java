@@ -20,28 +20,28 @@ import java.util.Optional;
 public final class RocksLogStore implements LogStore {
 
     private final RocksDatabase database;
-    private volatile LogOutline outline = LogOutline.EMPTY;
+    private volatile LogSummary summary = LogSummary.EMPTY;
     private volatile long bytes;
 
     /** @throws CorruptDataException if the log's bounds are inconsistent */
     public RocksLogStore(RocksDatabase database) {
         this.database = database;
-        database.whenOpened(this::reread);
+        database.onOpen(this::reload);
     }
 
-    private void reread() {
-        outline = database.reading(LogOutlineRecords::read);
-        bytes = outline.lastIndex() == outline.base().index() ? 0 : database.reading(this::bytesOnDisk);
+    private void reload() {
+        summary = database.withFolder(LogSummaryRecords::read);
+        bytes = summary.lastIndex() == summary.base().index() ? 0 : database.withFolder(this::bytesOnDisk);
     }
 
     private long bytesOnDisk(RocksFolder folder) {
-        byte[] first = BigEndianKeys.ofIndex(outline.base().index() + 1);
-        return folder.approximateBytes(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(outline.lastIndex() + 1));
+        byte[] first = BigEndianKeys.ofIndex(summary.base().index() + 1);
+        return folder.approximateBytes(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(summary.lastIndex() + 1));
     }
 
     /** Returns the newest membership on this disk; empty if there is none. Thread-safe. */
     public Optional<MembershipAt> membership() {
-        return outline.membership();
+        return summary.membership();
     }
 
     /**
@@ -49,17 +49,17 @@ public final class RocksLogStore implements LogStore {
      *
      * @throws IllegalStateException if members are already known
      */
-    public void found(Membership founders) {
-        LogOutline before = outline;
+    public void storeFounders(Membership founders) {
+        LogSummary before = summary;
         if (before.membership().isPresent()) {
             throw new IllegalStateException(
                     "members are known already: " + before.membership().get());
         }
-        LogOutline after = before.founded(founders);
-        Batch batch = database.batch();
-        LogOutlineRecords.put(batch, before, after);
+        LogSummary after = before.withFounders(founders);
+        RocksBatch batch = database.batch();
+        LogSummaryRecords.put(batch, before, after);
         database.writeSynced(batch);
-        outline = after;
+        summary = after;
     }
 
     @Override
@@ -67,18 +67,18 @@ public final class RocksLogStore implements LogStore {
         if (hardState.isEmpty() && entries.isEmpty()) {
             return;
         }
-        LogOutline before = outline;
-        LogOutline after = before.appended(entries);
-        Batch batch = database.batch();
+        LogSummary before = summary;
+        LogSummary after = before.withAppended(entries);
+        RocksBatch batch = database.batch();
         hardState.ifPresent(state -> batch.put(ColumnFamily.META, MetaKey.HARD_STATE, MetaRecords.encode(state)));
-        LogOutlineRecords.put(batch, before, after);
+        LogSummaryRecords.put(batch, before, after);
         put(batch, entries, before.lastIndex());
         database.writeSynced(batch);
-        outline = after;
-        count(before, entries);
+        summary = after;
+        updateBytes(before, entries);
     }
 
-    private static void put(Batch batch, List<LogEntry> entries, long lastIndex) {
+    private static void put(RocksBatch batch, List<LogEntry> entries, long lastIndex) {
         if (!entries.isEmpty() && entries.getFirst().index() <= lastIndex) {
             byte[] first = BigEndianKeys.ofIndex(entries.getFirst().index());
             batch.deleteRange(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(lastIndex + 1));
@@ -88,7 +88,7 @@ public final class RocksLogStore implements LogStore {
         }
     }
 
-    private void count(LogOutline before, List<LogEntry> entries) {
+    private void updateBytes(LogSummary before, List<LogEntry> entries) {
         if (!entries.isEmpty()) {
             long total = estimateBytes(
                     before, before.base().index(), entries.getFirst().index() - 1);
@@ -103,33 +103,34 @@ public final class RocksLogStore implements LogStore {
      * Estimates the size of the entries from {@code after} (exclusive) to {@code last} (inclusive), assuming equal
      * entry sizes.
      */
-    private long estimateBytes(LogOutline held, long after, long last) {
-        long entries = held.lastIndex() - held.base().index();
-        long asked = Math.min(last, held.lastIndex()) - after;
-        return asked == entries ? bytes : Math.round((double) bytes * asked / entries);
+    private long estimateBytes(LogSummary current, long after, long last) {
+        long entries = current.lastIndex() - current.base().index();
+        long rangeEntries = Math.min(last, current.lastIndex()) - after;
+        return rangeEntries == entries ? bytes : Math.round((double) bytes * rangeEntries / entries);
     }
 
     @Override
     public RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax) {
-        LogOutline held = outline;
+        LogSummary current = summary;
         HardState hardState = database.get(ColumnFamily.META, MetaKey.HARD_STATE)
-                .map(MetaRecords::hardState)
+                .map(MetaRecords::decodeHardState)
                 .orElse(HardState.INITIAL);
-        if (appliedIndex > held.lastIndex()) {
-            throw new CorruptDataException(
-                    "the state has applied entry " + appliedIndex + ", but the log ends at entry " + held.lastIndex());
-        }
-        if (appliedIndex < held.base().index()) {
+        if (appliedIndex > current.lastIndex()) {
             throw new CorruptDataException("the state has applied entry " + appliedIndex
-                    + ", but the log begins after entry " + held.base().index());
+                    + ", but the log ends at entry " + current.lastIndex());
         }
-        if (held.termAt(held.lastIndex()) > hardState.term()) {
-            throw new CorruptDataException("the log ends in term " + held.termAt(held.lastIndex())
+        if (appliedIndex < current.base().index()) {
+            throw new CorruptDataException("the state has applied entry " + appliedIndex
+                    + ", but the log begins after entry " + current.base().index());
+        }
+        if (current.termAt(current.lastIndex()) > hardState.term()) {
+            throw new CorruptDataException("the log ends in term " + current.termAt(current.lastIndex())
                     + ", but the newest term seen is " + hardState.term());
         }
         var limit = new SuffixLimit(appliedIndex, suffixBytesMax, suffixEntriesMax);
-        List<LogEntry> suffix = readSuffix(held, limit);
-        return new RecoveredState(hardState, held.base(), held.terms(), held.memberships(), suffix, appliedIndex);
+        List<LogEntry> suffix = readSuffix(current, limit);
+        return new RecoveredState(
+                hardState, current.base(), current.terms(), current.memberships(), suffix, appliedIndex);
     }
 
     /** Limits how many applied entries are loaded into memory at startup. */
@@ -148,13 +149,13 @@ public final class RocksLogStore implements LogStore {
      * Reads the newest entries backwards. Reads one more than needed, because each rolling hash is checked against the
      * previous entry.
      */
-    private List<LogEntry> readSuffix(LogOutline held, SuffixLimit limit) {
+    private List<LogEntry> readSuffix(LogSummary current, SuffixLimit limit) {
         var newestFirst = new ArrayList<LogEntry>();
         long appliedBytes = 0;
-        try (Cursor cursor = database.cursor(ColumnFamily.LOG).last()) {
-            for (long index = held.lastIndex(); index > held.base().index(); index--) {
+        try (Cursor cursor = database.cursor(ColumnFamily.LOG).seekToLast()) {
+            for (long index = current.lastIndex(); index > current.base().index(); index--) {
                 LogEntry entry = entryAt(cursor, index);
-                checkTerm(held, entry);
+                checkTerm(current, entry);
                 if (!newestFirst.isEmpty()) {
                     checkFollows(newestFirst.getLast(), entry.chain());
                 }
@@ -167,29 +168,29 @@ public final class RocksLogStore implements LogStore {
             }
         }
         if (!newestFirst.isEmpty()) {
-            checkFollows(newestFirst.getLast(), held.base().chain());
+            checkFollows(newestFirst.getLast(), current.base().chain());
         }
         return newestFirst.reversed();
     }
 
     /** Thread-safe, because a cursor sees the log as it was between two appends. */
     @Override
-    public List<LogEntry> read(LogReadRequest wanted) {
-        return database.watched(() -> readNow(wanted));
+    public List<LogEntry> read(LogReadRequest request) {
+        return database.reportingCorruption(() -> readNow(request));
     }
 
-    private List<LogEntry> readNow(LogReadRequest wanted) {
+    private List<LogEntry> readNow(LogReadRequest request) {
         var entries = new ArrayList<LogEntry>();
         long bytesRead = 0;
-        long index = wanted.fromIndex();
-        try (Cursor cursor = database.cursor(ColumnFamily.LOG).at(BigEndianKeys.ofIndex(index))) {
-            if (cursor.valid() && isCompacted(index)) {
+        long index = request.fromIndex();
+        try (Cursor cursor = database.cursor(ColumnFamily.LOG).seek(BigEndianKeys.ofIndex(index))) {
+            if (cursor.isValid() && isCompacted(index)) {
                 return List.of();
             }
-            while (cursor.valid()) {
+            while (cursor.isValid()) {
                 LogEntry entry = entryAt(cursor, index);
                 if (!entries.isEmpty()) {
-                    if (bytesRead + entry.size() > wanted.bytesMax()) {
+                    if (bytesRead + entry.size() > request.bytesMax()) {
                         break;
                     }
                     checkFollows(entry, entries.getLast().chain());
@@ -207,22 +208,22 @@ public final class RocksLogStore implements LogStore {
     // before the in-memory summary is updated.
     private boolean isCompacted(long index) {
         return database.get(ColumnFamily.META, MetaKey.BASE)
-                .map(MetaRecords::base)
+                .map(MetaRecords::decodeBase)
                 .filter(base -> index <= base.index())
                 .isPresent();
     }
 
     private static LogEntry entryAt(Cursor cursor, long index) {
-        if (!cursor.valid() || BigEndianKeys.index(ColumnFamily.LOG, cursor.key()) != index) {
+        if (!cursor.isValid() || BigEndianKeys.index(ColumnFamily.LOG, cursor.key()) != index) {
             throw new CorruptDataException("log entry " + index + " is missing");
         }
         return LogRecord.decode(cursor.key(), cursor.value());
     }
 
-    private static void checkTerm(LogOutline held, LogEntry entry) {
-        if (entry.term() != held.termAt(entry.index())) {
+    private static void checkTerm(LogSummary current, LogEntry entry) {
+        if (entry.term() != current.termAt(entry.index())) {
             throw new CorruptDataException("log entry " + entry.index() + " is of term " + entry.term()
-                    + ", expected term " + held.termAt(entry.index()));
+                    + ", expected term " + current.termAt(entry.index()));
         }
     }
 
@@ -241,24 +242,24 @@ public final class RocksLogStore implements LogStore {
      */
     @Override
     public LogBase compact(long throughIndex) {
-        LogOutline before = outline;
+        LogSummary before = summary;
         if (throughIndex <= before.base().index()) {
             return before.base();
         }
-        long applied = database.reading(AppliedRecords::read).position().index();
+        long applied = database.withFolder(AppliedRecords::read).position().index();
         if (throughIndex > Math.min(applied, before.lastIndex())) {
             throw new IllegalArgumentException("entry " + throughIndex + " can't be compacted: the state has applied "
                     + applied + ", the log ends at " + before.lastIndex());
         }
-        LogOutline after = before.compacted(baseAt(throughIndex));
+        LogSummary after = before.compactedTo(baseAt(throughIndex));
         byte[] first = BigEndianKeys.ofIndex(before.base().index() + 1);
         byte[] end = BigEndianKeys.ofIndex(throughIndex + 1);
-        Batch batch = database.batch();
-        LogOutlineRecords.put(batch, before, after);
+        RocksBatch batch = database.batch();
+        LogSummaryRecords.put(batch, before, after);
         batch.deleteRange(ColumnFamily.LOG, first, end);
         database.writeSynced(batch);
         bytes = estimateBytes(before, throughIndex, before.lastIndex());
-        outline = after;
+        summary = after;
         database.deleteFiles(ColumnFamily.LOG, first, end);
         return after.base();
     }

@@ -19,7 +19,7 @@ import org.rocksdb.WALRecoveryMode;
  * RocksDB's options. They use little memory, because several nodes may share a machine;
  * docs/contributing/storage.md has the calculation.
  */
-final class RocksOptions implements AutoCloseable {
+public final class RocksOptions implements AutoCloseable {
 
     static {
         // The native library must be on java.library.path. Otherwise RocksDB unpacks it into the temporary folder at
@@ -32,9 +32,9 @@ final class RocksOptions implements AutoCloseable {
     static final int OPEN_FILES_MAX = 256;
 
     // If compaction can't keep up, writes are slowed down at this number of new tables, and stopped at
-    // NEW_TABLES_MAX.
-    private static final int NEW_TABLES_SLOW = 24;
-    private static final int NEW_TABLES_MAX = 36;
+    // LEVEL0_STOP_TABLES.
+    private static final int LEVEL0_SLOWDOWN_TABLES = 24;
+    private static final int LEVEL0_STOP_TABLES = 36;
     private static final long BLOCK_BYTES = 16L << 10;
     private static final long INFO_LOG_BYTES_MAX = 4L << 20;
 
@@ -44,7 +44,7 @@ final class RocksOptions implements AutoCloseable {
      */
     private final double sizeFactor = ThreadLocalRandom.current().nextDouble(0.7, 1);
 
-    private final List<RocksObject> opened = new ArrayList<>();
+    private final List<RocksObject> owned = new ArrayList<>();
     private final Cache blockCache = own(new LRUCache(BLOCK_CACHE_BYTES));
     private final DBOptions database = own(new DBOptions());
 
@@ -54,14 +54,14 @@ final class RocksOptions implements AutoCloseable {
      */
     private final ColumnFamilyOptions familyTemplate = own(new ColumnFamilyOptions())
             .setMaxWriteBufferNumber(3)
-            .setLevel0SlowdownWritesTrigger(NEW_TABLES_SLOW)
-            .setLevel0StopWritesTrigger(NEW_TABLES_MAX)
+            .setLevel0SlowdownWritesTrigger(LEVEL0_SLOWDOWN_TABLES)
+            .setLevel0StopWritesTrigger(LEVEL0_STOP_TABLES)
             .setTableFormatConfig(new BlockBasedTableConfig()
                     .setBlockCache(blockCache)
                     .setBlockSize(BLOCK_BYTES)
                     .setCacheIndexAndFilterBlocks(true));
 
-    RocksOptions() {
+    public RocksOptions() {
         database.setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 // An incomplete record at the very end was never synced, so nothing depends on it. Damage before that
@@ -104,7 +104,7 @@ final class RocksOptions implements AutoCloseable {
             families.add(new ColumnFamilyDescriptor(
                     family.nameOnDisk(),
                     options((long) (sizeFactor * family.writeBufferBytes()), family.compressed())
-                            .setLevel0FileNumCompactionTrigger(family.newTablesMerged())));
+                            .setLevel0FileNumCompactionTrigger(family.compactionTrigger())));
         }
         families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options(1L << 20, false)));
         return families;
@@ -119,12 +119,12 @@ final class RocksOptions implements AutoCloseable {
     }
 
     private <O extends RocksObject> O own(O object) {
-        opened.add(object);
+        owned.add(object);
         return object;
     }
 
     @Override
     public void close() {
-        opened.reversed().forEach(RocksObject::close);
+        owned.reversed().forEach(RocksObject::close);
     }
 }

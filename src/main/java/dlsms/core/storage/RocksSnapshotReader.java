@@ -19,38 +19,38 @@ import java.util.Optional;
  */
 final class RocksSnapshotReader implements SnapshotReader {
 
-    private static final byte[] FIRST = {};
+    private static final byte[] FIRST_KEY = {};
 
-    private final ReadView moment;
+    private final ReadView view;
     private final SnapshotMeta meta;
 
     // The start position of each chunk read so far, plus that of the next chunk. The last position may be the end of
     // the state.
-    private final List<Position> begins = new ArrayList<>();
+    private final List<Position> chunkStarts = new ArrayList<>();
 
     /**
      * A position in the state: byte {@code from} of the record at {@code key}, or the beginning of the next record if
      * that key doesn't exist.
      */
-    private record Position(int family, byte[] key, int from) {
+    private record Position(int family, byte[] key, int offset) {
 
         boolean isEnd() {
             return family == ColumnFamily.STATE.size();
         }
 
         Position nextFamily() {
-            return new Position(family + 1, FIRST, 0);
+            return new Position(family + 1, FIRST_KEY, 0);
         }
     }
 
-    private RocksSnapshotReader(ReadView moment, SnapshotMeta meta) {
-        this.moment = moment;
+    private RocksSnapshotReader(ReadView view, SnapshotMeta meta) {
+        this.view = view;
         this.meta = meta;
-        begins.add(new Position(0, FIRST, 0));
+        chunkStarts.add(new Position(0, FIRST_KEY, 0));
     }
 
     static RocksSnapshotReader open(RocksDatabase database) {
-        return database.watched(() -> openNow(database));
+        return database.reportingCorruption(() -> openNow(database));
     }
 
     private static RocksSnapshotReader openNow(RocksDatabase database) {
@@ -58,51 +58,52 @@ final class RocksSnapshotReader implements SnapshotReader {
         // newer snapshot.
         Optional<RocksSnapshotReader> reader = Optional.empty();
         for (int tries = 0; reader.isEmpty() && tries < 10; tries++) {
-            reader = tryOpen(ReadView.now(database));
+            reader = tryOpen(ReadView.open(database));
         }
         return reader.orElseThrow(
                 () -> new CorruptDataException("the log has neither the last entry applied nor a base there"));
     }
 
-    private static Optional<RocksSnapshotReader> tryOpen(ReadView moment) {
+    private static Optional<RocksSnapshotReader> tryOpen(ReadView view) {
         Optional<RocksSnapshotReader> reader = Optional.empty();
         try {
-            reader = base(moment)
-                    .map(base -> new SnapshotMeta(new SecureRandom().nextLong(), base, membership(moment, base)))
-                    .map(meta -> new RocksSnapshotReader(moment, meta));
+            reader = base(view)
+                    .map(base -> new SnapshotMeta(new SecureRandom().nextLong(), base, membership(view, base)))
+                    .map(meta -> new RocksSnapshotReader(view, meta));
         } finally {
             if (reader.isEmpty()) {
-                moment.close();
+                view.close();
             }
         }
         return reader;
     }
 
-    private static Optional<LogBase> base(ReadView moment) {
-        LogPosition applied = AppliedRecords.decode(moment.get(ColumnFamily.META, MetaKey.APPLIED))
+    private static Optional<LogBase> base(ReadView view) {
+        LogPosition applied = AppliedRecords.decode(view.get(ColumnFamily.META, MetaKey.APPLIED))
                 .position();
-        LogBase base = moment.get(ColumnFamily.META, MetaKey.BASE)
-                .map(MetaRecords::base)
+        LogBase base = view.get(ColumnFamily.META, MetaKey.BASE)
+                .map(MetaRecords::decodeBase)
                 .orElse(LogBase.NONE);
         if (base.position().equals(applied)) {
             return Optional.of(base);
         }
         byte[] key = BigEndianKeys.ofIndex(applied.index());
-        return moment.get(ColumnFamily.LOG, key)
+        return view.get(ColumnFamily.LOG, key)
                 .map(record -> LogRecord.decode(key, record))
                 .map(entry -> new LogBase(entry.position(), entry.chain()));
     }
 
-    private static MembershipAt membership(ReadView moment, LogBase base) {
-        return moment.over(ColumnFamily.META, cursor -> membership(cursor.atOrBefore(MetaKey.members(base.index()))));
+    private static MembershipAt membership(ReadView view, LogBase base) {
+        return view.withCursor(
+                ColumnFamily.META, cursor -> membership(cursor.seekAtOrBefore(MetaKey.members(base.index()))));
     }
 
     private static MembershipAt membership(Cursor cursor) {
-        if (!cursor.validWithin(MetaKey.MEMBERS)) {
+        if (!cursor.isValidWithin(MetaKey.MEMBERS)) {
             return new MembershipAt(0, Membership.NONE);
         }
         byte[] key = cursor.key();
-        return new MembershipAt(MetaKey.number(MetaKey.MEMBERS, key), LogOutlineRecords.decode(key, cursor.value()));
+        return new MembershipAt(MetaKey.number(MetaKey.MEMBERS, key), LogSummaryRecords.decode(key, cursor.value()));
     }
 
     @Override
@@ -119,31 +120,31 @@ final class RocksSnapshotReader implements SnapshotReader {
      */
     @Override
     public Optional<byte[]> chunk(long number) {
-        if (number < 0 || number >= begins.size()) {
-            throw new IllegalArgumentException("chunk " + number + ", though " + begins.size() + " begin");
+        if (number < 0 || number >= chunkStarts.size()) {
+            throw new IllegalArgumentException("chunk " + number + ", though " + chunkStarts.size() + " begin");
         }
-        Position begin = begins.get((int) number);
+        Position begin = chunkStarts.get((int) number);
         if (begin.isEnd()) {
             return Optional.empty();
         }
         var writer = new SnapshotChunk.Writer(meta.id(), number);
         Position end = fill(writer, begin);
-        if (number == begins.size() - 1) {
-            begins.add(end);
+        if (number == chunkStarts.size() - 1) {
+            chunkStarts.add(end);
         }
         return Optional.of(writer.bytes());
     }
 
     private Position fill(SnapshotChunk.Writer writer, Position begin) {
-        Position at = begin;
-        while (!at.isEnd()) {
-            Optional<Position> full = fillFrom(writer, at);
+        Position position = begin;
+        while (!position.isEnd()) {
+            Optional<Position> full = fillFrom(writer, position);
             if (full.isPresent()) {
                 return full.get();
             }
-            at = at.nextFamily();
+            position = position.nextFamily();
         }
-        return at;
+        return position;
     }
 
     /**
@@ -151,21 +152,21 @@ final class RocksSnapshotReader implements SnapshotReader {
      * ended first.
      */
     private Optional<Position> fillFrom(SnapshotChunk.Writer writer, Position begin) {
-        return moment.over(
-                ColumnFamily.STATE.get(begin.family()), cursor -> fill(writer, begin, cursor.at(begin.key())));
+        return view.withCursor(
+                ColumnFamily.STATE.get(begin.family()), cursor -> fill(writer, begin, cursor.seek(begin.key())));
     }
 
     private static Optional<Position> fill(SnapshotChunk.Writer writer, Position begin, Cursor cursor) {
         ColumnFamily family = ColumnFamily.STATE.get(begin.family());
-        for (; cursor.valid(); cursor.next()) {
+        for (; cursor.isValid(); cursor.next()) {
             byte[] key = cursor.key();
             if (!family.isState(key)) {
                 continue;
             }
             byte[] record = cursor.value();
-            int from = Arrays.equals(key, begin.key()) ? begin.from() : 0;
+            int from = Arrays.equals(key, begin.key()) ? begin.offset() : 0;
             if (from == 0) {
-                Frame.open(family, key, record);
+                Frame.verifiedPayload(family, key, record);
             }
             int taken = writer.add(family, key, record, from);
             if (from + taken < record.length) {
@@ -177,6 +178,6 @@ final class RocksSnapshotReader implements SnapshotReader {
 
     @Override
     public void close() {
-        moment.close();
+        view.close();
     }
 }

@@ -17,12 +17,12 @@ import java.util.Optional;
 final class RocksStaging implements SnapshotStaging, AutoCloseable {
 
     /** The free space below which no snapshot data is accepted, because the live state and its log need that space. */
-    static final long SPACE_BYTES_MIN = 64L << 20;
+    static final long FREE_BYTES_MIN = 64L << 20;
 
     private final Path dataDir;
     private final LiveFolder folders;
-    private Optional<RocksFolder> open = Optional.empty();
-    private Optional<StagingRecord> record = Optional.empty();
+    private Optional<RocksFolder> openFolder = Optional.empty();
+    private Optional<StagingRecord> progress = Optional.empty();
     private boolean closed;
 
     RocksStaging(Path dataDir, LiveFolder folders) {
@@ -33,52 +33,53 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     @Override
     public synchronized long begin(SnapshotMeta meta) {
         checkSpace();
-        Optional<StagingRecord> here = found().filter(each -> each.meta().equals(meta));
-        if (here.isEmpty()) {
+        Optional<StagingRecord> existing =
+                loadProgress().filter(each -> each.meta().equals(meta));
+        if (existing.isEmpty()) {
             drop();
-            staged(folder -> put(folder, folder.batch(), new StagingRecord(meta, 0, false)));
+            withStaged(folder -> put(folder, folder.batch(), new StagingRecord(meta, 0, false)));
         }
-        return found().orElseThrow().next();
+        return loadProgress().orElseThrow().nextChunk();
     }
 
     @Override
-    public synchronized void take(long number, byte[] bytes) {
-        StagingRecord before = found().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
-        if (before.complete() || number != before.next()) {
-            throw new IllegalArgumentException("chunk " + number + " came, wanted next is " + before.next());
+    public synchronized void write(long number, byte[] bytes) {
+        StagingRecord before = loadProgress().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
+        if (before.complete() || number != before.nextChunk()) {
+            throw new IllegalArgumentException("chunk " + number + " came, wanted next is " + before.nextChunk());
         }
         SnapshotChunk chunk = SnapshotChunk.decode(bytes);
-        if (chunk.snapshot() != before.meta().id() || chunk.number() != number) {
-            throw new IllegalArgumentException("chunk " + chunk.number() + " of snapshot " + chunk.snapshot()
+        if (chunk.snapshotId() != before.meta().id() || chunk.number() != number) {
+            throw new IllegalArgumentException("chunk " + chunk.number() + " of snapshot " + chunk.snapshotId()
                     + " came as chunk " + number + " of " + before.meta().id());
         }
         checkSpace();
-        staged(folder -> {
-            Batch batch = folder.batch();
-            new StagedParts(folder).put(batch, chunk.parts());
-            put(folder, batch, before.taken());
+        withStaged(folder -> {
+            RocksBatch batch = folder.batch();
+            new RecordAssembler(folder).put(batch, chunk.parts());
+            put(folder, batch, before.advanced());
         });
     }
 
     // Writes a batch together with the progress record, without a sync. A power cut can only lose both, in which case
     // the chunks are requested again.
-    private void put(RocksFolder staged, Batch batch, StagingRecord now) {
-        batch.put(ColumnFamily.META, MetaKey.STAGING, now.encode());
+    private void put(RocksFolder staged, RocksBatch batch, StagingRecord updated) {
+        batch.put(ColumnFamily.META, MetaKey.STAGING, updated.encode());
         staged.write(batch);
-        record = Optional.of(now);
+        progress = Optional.of(updated);
     }
 
     /** @throws IllegalArgumentException if chunks are missing, or the state doesn't match the snapshot's description */
     @Override
     public synchronized void complete(long chunks) {
-        StagingRecord before = found().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
-        if (chunks != before.next()) {
-            throw new IllegalArgumentException(chunks + " chunks were sent, " + before.next() + " came");
+        StagingRecord before = loadProgress().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
+        if (chunks != before.nextChunk()) {
+            throw new IllegalArgumentException(chunks + " chunks were sent, " + before.nextChunk() + " came");
         }
         if (before.complete()) {
             return;
         }
-        staged(folder -> complete(folder, before));
+        withStaged(folder -> complete(folder, before));
     }
 
     private void complete(RocksFolder staged, StagingRecord before) {
@@ -89,10 +90,10 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
             throw new IllegalArgumentException(
                     "the snapshot ends at " + applied + ", or in a record, expected is " + expected);
         }
-        Batch batch = staged.batch();
+        RocksBatch batch = staged.batch();
         batch.put(ColumnFamily.META, MetaKey.STAGING, before.completed().encode());
         staged.writeSynced(batch);
-        record = Optional.of(before.completed());
+        progress = Optional.of(before.completed());
         close(staged);
     }
 
@@ -102,26 +103,28 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
      *
      * @throws DiskException if this snapshot is not staged any more
      */
-    synchronized void handOver(SnapshotMeta meta, NodeMetadata metadata, Runnable openLive) {
+    synchronized void makeLive(SnapshotMeta meta, NodeMetadata metadata, Runnable openLive) {
         seal(meta, metadata);
-        record = Optional.empty();
+        progress = Optional.empty();
         folders.switchOver();
         openLive.run();
     }
 
     /** Durably adds this node's own records to the staged database and closes it, ready for the switch. */
     synchronized void seal(SnapshotMeta meta, NodeMetadata metadata) {
-        if (found().filter(each -> each.complete() && each.meta().equals(meta)).isEmpty()) {
+        if (loadProgress()
+                .filter(each -> each.complete() && each.meta().equals(meta))
+                .isEmpty()) {
             throw new DiskException("snapshot " + meta.id() + " is not staged any more");
         }
-        staged(folder -> {
+        withStaged(folder -> {
             metadata.writeTo(folder);
             close(folder);
         });
     }
 
-    private interface Use {
-        void of(RocksFolder staged);
+    private interface FolderAction {
+        void run(RocksFolder staged);
     }
 
     /**
@@ -129,11 +132,11 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
      * writes until it is reopened; the next use reads its progress again. A damaged database is deleted: it isn't this
      * node's state, and the sender still has the snapshot.
      */
-    private void staged(Use use) {
+    private void withStaged(FolderAction action) {
         try {
-            use.of(folder());
+            action.run(folder());
         } catch (DiskException e) {
-            letGo();
+            release();
             throw e;
         } catch (CorruptDataException e) {
             drop();
@@ -142,26 +145,28 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     }
 
     /** Closes the staged database and forgets its progress, which the next use reads again. */
-    synchronized void letGo() {
-        open.ifPresent(this::close);
-        record = Optional.empty();
+    synchronized void release() {
+        openFolder.ifPresent(this::close);
+        progress = Optional.empty();
     }
 
     /** Deletes a snapshot left by an earlier process, unless it is newer than the state. */
     synchronized void dropUnlessAheadOf(long appliedIndex) {
-        if (found().filter(each -> each.meta().base().index() > appliedIndex).isEmpty()) {
+        if (loadProgress()
+                .filter(each -> each.meta().base().index() > appliedIndex)
+                .isEmpty()) {
             drop();
         }
     }
 
-    private Optional<StagingRecord> found() {
+    private Optional<StagingRecord> loadProgress() {
         if (closed) {
             throw new IllegalStateException("the data folder " + dataDir + " is closed");
         }
-        if (record.isEmpty() && Files.isDirectory(folders.staged())) {
-            record = read();
+        if (progress.isEmpty() && Files.isDirectory(folders.staged())) {
+            progress = read();
         }
-        return record;
+        return progress;
     }
 
     // Reads the progress of the staged snapshot. An unreadable snapshot is deleted, because the sender still has it.
@@ -172,41 +177,41 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
             drop();
             return Optional.empty();
         } catch (DiskException e) {
-            letGo();
+            release();
             throw e;
         }
     }
 
     private RocksFolder folder() {
-        if (open.isEmpty()) {
+        if (openFolder.isEmpty()) {
             RocksFolder staged = RocksFolder.open(folders.staged(), new RocksOptions());
-            open = Optional.of(staged);
+            openFolder = Optional.of(staged);
             staged.flush(); // after a failed sync, recovered data may exist only in memory
         }
-        return open.get();
+        return openFolder.get();
     }
 
     private void close(RocksFolder staged) {
         staged.close();
-        open = Optional.empty();
+        openFolder = Optional.empty();
     }
 
     private void drop() {
-        letGo();
+        release();
         FolderFiles.discard(folders.staged());
     }
 
     private void checkSpace() {
         long usable = FolderFiles.usableBytes(dataDir);
-        if (usable < SPACE_BYTES_MIN) {
+        if (usable < FREE_BYTES_MIN) {
             throw new DiskException("a snapshot needs more room: " + usable + " bytes are free, at least "
-                    + SPACE_BYTES_MIN + " wanted");
+                    + FREE_BYTES_MIN + " wanted");
         }
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        open.ifPresent(this::close);
+        openFolder.ifPresent(this::close);
     }
 }

@@ -13,16 +13,16 @@ import java.util.zip.CRC32C;
  *
  * @param parts parts in the order of the records
  */
-record SnapshotChunk(long snapshot, long number, List<Part> parts) {
+public record SnapshotChunk(long snapshotId, long number, List<Part> parts) {
 
-    static final int BYTES_MAX = 256 << 10;
+    public static final int BYTES_MAX = 256 << 10;
 
     /** The maximum size of a record. The largest records hold the events of one command, which is limited to 4 MiB. */
     static final int RECORD_BYTES_MAX = 16 << 20;
 
     private static final byte FORMAT = 1;
     private static final int HEADER_BYTES = 1 + 2 * Long.BYTES;
-    private static final int PART_BYTES = 1 + 1 + 3 * Integer.BYTES;
+    private static final int PART_HEADER_BYTES = 1 + 1 + 3 * Integer.BYTES;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
 
     /** The minimum size of a record part. If the chunk has less room left, the record begins in the next chunk. */
@@ -31,17 +31,17 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
     /**
      * A record, or a piece of one.
      *
-     * @param total length of the whole record
-     * @param from offset of these bytes in the record
+     * @param recordLength length of the whole record
+     * @param offset offset of these bytes in the record
      */
-    record Part(ColumnFamily family, byte[] key, int total, int from, byte[] bytes) {
+    public record Part(ColumnFamily family, byte[] key, int recordLength, int offset, byte[] bytes) {
 
         boolean isFirst() {
-            return from == 0;
+            return offset == 0;
         }
 
         boolean isLast() {
-            return from + bytes.length == total;
+            return offset + bytes.length == recordLength;
         }
     }
 
@@ -60,12 +60,12 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
          * @return the number of added bytes; 0 if nothing fits
          */
         int add(ColumnFamily family, byte[] key, byte[] record, int from) {
-            int room = buffer.remaining() - CHECKSUM_BYTES - PART_BYTES - key.length;
-            int left = record.length - from;
-            if (room < Math.min(PART_BYTES_MIN, left)) {
+            int available = buffer.remaining() - CHECKSUM_BYTES - PART_HEADER_BYTES - key.length;
+            int remaining = record.length - from;
+            if (available < Math.min(PART_BYTES_MIN, remaining)) {
                 return 0;
             }
-            int taken = Math.min(room, left);
+            int taken = Math.min(available, remaining);
             buffer.put(family.wireNumber()).put((byte) key.length).put(key);
             buffer.putInt(record.length).putInt(from).putInt(taken).put(record, from, taken);
             return taken;
@@ -86,7 +86,7 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
     }
 
     /** @throws IllegalArgumentException if the bytes are not a valid chunk */
-    static SnapshotChunk decode(byte[] chunk) {
+    public static SnapshotChunk decode(byte[] chunk) {
         if (chunk.length < HEADER_BYTES + CHECKSUM_BYTES || chunk.length > BYTES_MAX) {
             throw new IllegalArgumentException("a chunk of " + chunk.length + " bytes");
         }
@@ -102,15 +102,15 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
         long number = buffer.getLong();
         var parts = new ArrayList<Part>();
         while (buffer.hasRemaining()) {
-            parts.add(part(buffer));
+            parts.add(decodePart(buffer));
         }
         return new SnapshotChunk(snapshot, number, List.copyOf(parts));
     }
 
-    private static Part part(ByteBuffer buffer) {
+    private static Part decodePart(ByteBuffer buffer) {
         require(buffer.remaining() >= 2);
         byte number = buffer.get();
-        ColumnFamily family = ColumnFamily.ofState(number)
+        ColumnFamily family = ColumnFamily.fromWireNumber(number)
                 .orElseThrow(() -> new IllegalArgumentException("a chunk with records of family " + number));
         byte[] key = new byte[Byte.toUnsignedInt(buffer.get())];
         require(buffer.remaining() >= key.length + 3 * Integer.BYTES);
@@ -125,8 +125,8 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
         return new Part(family, key, total, from, bytes);
     }
 
-    private static void require(boolean fits) {
-        if (!fits) {
+    private static void require(boolean condition) {
+        if (!condition) {
             throw new IllegalArgumentException("a chunk whose parts don't fit");
         }
     }

@@ -11,10 +11,10 @@ import java.nio.ByteBuffer;
 /**
  * The progress of a snapshot that is being received.
  *
- * @param next number of the next expected chunk; all earlier ones are stored
+ * @param nextChunk number of the next expected chunk; all earlier ones are stored
  * @param complete whether all chunks are stored
  */
-record StagingRecord(SnapshotMeta meta, long next, boolean complete) {
+record StagingRecord(SnapshotMeta meta, long nextChunk, boolean complete) {
 
     private static final int FIXED_BYTES = 6 * Long.BYTES + 1;
 
@@ -26,7 +26,7 @@ record StagingRecord(SnapshotMeta meta, long next, boolean complete) {
                 .putLong(base.position().term())
                 .putLong(base.index())
                 .putLong(base.chain())
-                .putLong(next)
+                .putLong(nextChunk)
                 .put((byte) (complete ? 1 : 0))
                 .putLong(meta.membership().index())
                 .put(members)
@@ -36,7 +36,7 @@ record StagingRecord(SnapshotMeta meta, long next, boolean complete) {
 
     /** @throws CorruptDataException if it can't be read */
     static StagingRecord decode(byte[] record) {
-        ByteBuffer payload = Frame.open(ColumnFamily.META, MetaKey.STAGING, record);
+        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.META, MetaKey.STAGING, record);
         if (payload.remaining() < FIXED_BYTES) {
             throw new CorruptDataException("the record of a staged snapshot has " + payload.remaining() + " bytes");
         }
@@ -51,11 +51,11 @@ record StagingRecord(SnapshotMeta meta, long next, boolean complete) {
         return new StagingRecord(new SnapshotMeta(id, base, membership), next, complete);
     }
 
-    StagingRecord taken() {
-        return new StagingRecord(meta, next + 1, false);
+    StagingRecord advanced() {
+        return new StagingRecord(meta, nextChunk + 1, false);
     }
 
     StagingRecord completed() {
-        return new StagingRecord(meta, next, true);
+        return new StagingRecord(meta, nextChunk, true);
     }
 }

@@ -1,10 +1,10 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.EventCodec;
-import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Reservation;
 import dlsms.wire.command.EventsRecord;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param applied how far the state has applied the log after these entries
  * @param events the entries that have events, in order
- * @param forgotten reservations that leave memory and become history, or that replace their records there
+ * @param evicted reservations that leave memory and become history, or that replace their records there
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param pictures the content of pictures by hash; empty to delete it
@@ -27,8 +27,8 @@ import java.util.Optional;
 public record StateChange(
         AppliedState applied,
         List<EntryEvents> events,
-        List<Reservation> forgotten,
-        List<SeatEvent.MessagesChanged> messages,
+        List<Reservation> evicted,
+        List<LibraryEvent.MessagesChanged> messages,
         List<DayTotals> totals,
         Map<String, Optional<Picture.Content>> pictures,
         Map<Long, Optional<Instant>> calendarChanges,
@@ -42,22 +42,22 @@ public record StateChange(
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
-            List<Reservation> forgotten,
-            List<SeatEvent.MessagesChanged> messages,
+            List<Reservation> evicted,
+            List<LibraryEvent.MessagesChanged> messages,
             List<DayTotals> totals,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, forgotten, messages, totals, Map.of(), Map.of(), requests, requestsKeptFrom);
+        this(applied, events, evicted, messages, totals, Map.of(), Map.of(), requests, requestsKeptFrom);
     }
 
     /** Creates a change without messages, totals and pictures. */
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
-            List<Reservation> forgotten,
+            List<Reservation> evicted,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, forgotten, List.of(), List.of(), requests, requestsKeptFrom);
+        this(applied, events, evicted, List.of(), List.of(), requests, requestsKeptFrom);
     }
 
     /**
@@ -66,10 +66,10 @@ public record StateChange(
      * @param record the events as stored in the outbox, see {@link EventCodec}
      * @param encoded the record's bytes
      */
-    public record EntryEvents(List<SeatEvent> events, EventsRecord record, byte[] encoded) {
+    public record EntryEvents(List<LibraryEvent> events, EventsRecord record, byte[] encoded) {
 
         /** Encodes the record. */
-        public static EntryEvents of(List<SeatEvent> events, EventsRecord record) {
+        public static EntryEvents of(List<LibraryEvent> events, EventsRecord record) {
             return new EntryEvents(events, record, record.toByteArray());
         }
 

@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
-import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.ReservationId;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.ReservationId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.codec.NamesCodec;
-import dlsms.core.seat.DayTotals;
+import dlsms.core.codec.NameRetentionCodec;
+import dlsms.core.model.DayTotals;
 import dlsms.engine.hash.Sha256;
 import dlsms.wire.command.TotalsRecord;
 import java.nio.ByteBuffer;
@@ -15,7 +15,7 @@ import java.util.List;
 /** Stores the daily totals in the column family of past reservations, keyed by branch, day and area. */
 final class TotalsRecords {
 
-    static final byte KIND = 't';
+    static final byte KEY_PREFIX = 't';
 
     private static final int HASH_BYTES = 16;
 
@@ -26,21 +26,21 @@ final class TotalsRecords {
     }
 
     /** Adds amounts to the stored totals. Called once per batch, on the main loop's thread. */
-    void add(Batch batch, List<DayTotals> amounts) {
-        var added = new DayTotals.Sums();
+    void add(RocksBatch batch, List<DayTotals> amounts) {
+        var added = new DayTotals.Accumulator();
         amounts.forEach(added::add);
         for (DayTotals each : added.all()) {
             byte[] key = key(each);
             database.get(ColumnFamily.PAST, key).ifPresent(record -> added.add(decode(key, record)));
         }
-        added.all().forEach(sum -> batch.put(ColumnFamily.PAST, key(sum), NamesCodec.encode(sum)));
+        added.all().forEach(sum -> batch.put(ColumnFamily.PAST, key(sum), NameRetentionCodec.encode(sum)));
     }
 
-    List<DayTotals> of(String branch, LocalDate first, LocalDate last) {
+    List<DayTotals> find(String branch, LocalDate first, LocalDate last) {
         var found = new ArrayList<DayTotals>();
         byte[] end = key(branch, last.plusDays(1), new byte[0]);
-        try (Cursor cursor = database.cursor(ColumnFamily.PAST).at(key(branch, first, new byte[0]))) {
-            for (; cursor.valid() && Arrays.compareUnsigned(cursor.key(), end) < 0; cursor.next()) {
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).seek(key(branch, first, new byte[0]))) {
+            for (; cursor.isValid() && Arrays.compareUnsigned(cursor.key(), end) < 0; cursor.next()) {
                 found.add(decode(cursor.key(), cursor.value()));
             }
         }
@@ -49,7 +49,8 @@ final class TotalsRecords {
 
     /** @throws CorruptDataException if the record can't be read or is stored under the wrong key */
     static DayTotals decode(byte[] key, byte[] record) {
-        DayTotals totals = NamesCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, TotalsRecord.parser()));
+        DayTotals totals =
+                NameRetentionCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, TotalsRecord.parser()));
         if (!Arrays.equals(key, key(totals))) {
             throw new CorruptDataException("the totals of " + totals.day() + " stand under another key");
         }
@@ -63,7 +64,7 @@ final class TotalsRecords {
     // The day's sign bit is flipped, so that days before 1970 sort first.
     private static byte[] key(String branch, LocalDate day, byte[] area) {
         return ByteBuffer.allocate(1 + HASH_BYTES + Long.BYTES + area.length)
-                .put(KIND)
+                .put(KEY_PREFIX)
                 .put(hash(branch))
                 .putLong(day.toEpochDay() ^ Long.MIN_VALUE)
                 .put(area)

@@ -10,22 +10,22 @@ final class TrimmedFamily {
 
     // The number of records normally deleted at once. Deletions are batched because each deleted range slows down all
     // readers until it is compacted.
-    private static final long STEP_ENTRIES = 4_096;
+    private static final long TRIM_BATCH_ENTRIES = 4_096;
 
     private final RocksDatabase database;
     private final ColumnFamily family;
-    private long from;
-    private Instant trimmedFor = Instant.EPOCH;
+    private long firstIndex;
+    private Instant lastCutoff = Instant.EPOCH;
 
     TrimmedFamily(RocksDatabase database, ColumnFamily family) {
         this.database = database;
         this.family = family;
-        database.whenOpened(this::reread);
+        database.onOpen(this::reload);
     }
 
-    private void reread() {
-        try (Cursor cursor = database.cursor(family).first()) {
-            from = cursor.valid() ? BigEndianKeys.index(family, cursor.key()) : 0;
+    private void reload() {
+        try (Cursor cursor = database.cursor(family).seekToFirst()) {
+            firstIndex = cursor.isValid() ? BigEndianKeys.index(family, cursor.key()) : 0;
         }
     }
 
@@ -35,11 +35,11 @@ final class TrimmedFamily {
      *
      * @param droppedBefore that cutoff; see {@link KeptNames}
      */
-    void trim(Batch batch, long keptFrom, Instant droppedBefore) {
-        if (keptFrom - from >= (droppedBefore.equals(trimmedFor) ? STEP_ENTRIES : 1)) {
-            trimmedFor = droppedBefore;
-            batch.deleteRange(family, BigEndianKeys.ofIndex(from), BigEndianKeys.ofIndex(keptFrom));
-            from = keptFrom;
+    void trim(RocksBatch batch, long keptFrom, Instant droppedBefore) {
+        if (keptFrom - firstIndex >= (droppedBefore.equals(lastCutoff) ? TRIM_BATCH_ENTRIES : 1)) {
+            lastCutoff = droppedBefore;
+            batch.deleteRange(family, BigEndianKeys.ofIndex(firstIndex), BigEndianKeys.ofIndex(keptFrom));
+            firstIndex = keptFrom;
         }
     }
 }

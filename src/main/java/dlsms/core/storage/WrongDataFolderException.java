@@ -5,7 +5,7 @@ public final class WrongDataFolderException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    WrongDataFolderException(String message) {
+    public WrongDataFolderException(String message) {
         super(message);
     }
 }

@@ -11,10 +11,10 @@ interface CallerRequest {
      *
      * @param clock supplies the wall time of the turn
      */
-    Optional<Input> taken(Clock clock);
+    Optional<Input> toInput(Clock clock);
 
     /** Returns whether the request may be delayed so that it can be batched with other requests. */
-    default boolean gathers() {
+    default boolean isBatchable() {
         return false;
     }
 }

@@ -10,13 +10,13 @@ import org.slf4j.LoggerFactory;
 final class ClockOffsetLog {
 
     /** The offset above which a clock counts as wrong. An NTP-synchronized clock is never this far off. */
-    static final long OFF_MICROS = 1_000_000;
+    static final long OFFSET_MICROS_MAX = 1_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockOffsetLog.class);
 
     private final NodeId self;
-    private boolean off;
-    private boolean apart;
+    private boolean offsetExceeded;
+    private boolean clocksApart;
 
     ClockOffsetLog(NodeId self) {
         this.self = self;
@@ -24,21 +24,21 @@ final class ClockOffsetLog {
 
     /** @param clocks describes the clocks of all nodes, for the log message */
     void logIfNeeded(ClusterClock.Status now, Supplier<String> clocks) {
-        boolean isApart = now.agreed() == ClusterClock.Agreed.APART;
-        if (isApart != apart) {
-            apart = isApart;
+        boolean isApart = now.agreed() == ClusterClock.AgreementState.APART;
+        if (isApart != clocksApart) {
+            clocksApart = isApart;
             logApart(clocks.get());
         }
-        long limit = off ? OFF_MICROS / 2 : OFF_MICROS;
-        boolean isOff = now.agreed() == ClusterClock.Agreed.YES && Math.abs(now.offMicros()) > limit;
-        if (isOff != off && !isApart) {
-            off = isOff;
-            logOffset(seconds(now.offMicros()));
+        long limit = offsetExceeded ? OFFSET_MICROS_MAX / 2 : OFFSET_MICROS_MAX;
+        boolean isOff = now.agreed() == ClusterClock.AgreementState.YES && Math.abs(now.offsetMicros()) > limit;
+        if (isOff != offsetExceeded && !isApart) {
+            offsetExceeded = isOff;
+            logOffset(formatSeconds(now.offsetMicros()));
         }
     }
 
     private void logApart(String clocks) {
-        if (apart) {
+        if (clocksApart) {
             LOG.warn(
                     "event=clocks-apart node={} clocks=\"{}\" no majority of the clocks agrees, so this node takes no"
                             + " writes: let NTP (chrony, systemd-timesyncd) set them",
@@ -50,7 +50,7 @@ final class ClockOffsetLog {
     }
 
     private void logOffset(String seconds) {
-        if (off) {
+        if (offsetExceeded) {
             LOG.warn(
                     "event=clock-off node={} offset={} this machine's clock is off by so many seconds from what a"
                             + " majority's clocks say, which counts: let NTP (chrony, systemd-timesyncd) set it",
@@ -62,7 +62,7 @@ final class ClockOffsetLog {
     }
 
     /** Formats microseconds as signed seconds. */
-    static String seconds(long micros) {
+    static String formatSeconds(long micros) {
         return String.format(Locale.ROOT, "%+.3f", micros / 1e6);
     }
 }

@@ -5,9 +5,9 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftStatus;
 import dlsms.engine.time.ClockAgreement;
+import dlsms.engine.time.ClockReading;
 import dlsms.engine.time.ClockReadings;
 import dlsms.engine.time.ClockSlew;
-import dlsms.engine.time.Reading;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
 final class ClusterClock implements Clock {
 
     /** Whether a majority of the clocks agree. */
-    enum Agreed {
+    enum AgreementState {
         YES,
         /** Too few clocks answered for a majority. */
         UNHEARD,
@@ -31,25 +31,25 @@ final class ClusterClock implements Clock {
         APART
     }
 
-    /** @param offMicros how far this machine's wall clock is ahead of the agreed time */
-    record Status(Agreed agreed, long offMicros) {}
+    /** @param offsetMicros how far this machine's wall clock is ahead of the agreed time */
+    record Status(AgreementState agreed, long offsetMicros) {}
 
     private final NodeId self;
-    private final Clock own;
+    private final Clock localClock;
     private final Peers peers;
-    private final NodeSettings.Clocks limits;
+    private final NodeSettings.ClockSync limits;
     private final ClockOffsetLog offsetLog;
 
     // Guarded by this object's lock.
-    private final SortedMap<NodeId, PeerClock> others = new TreeMap<>();
+    private final SortedMap<NodeId, PeerClock> otherVoters = new TreeMap<>();
     private Membership members = Membership.NONE;
 
     private volatile Optional<ClockSlew> slew = Optional.empty();
-    private volatile Agreed agreed = Agreed.UNHEARD;
+    private volatile AgreementState agreementState = AgreementState.UNHEARD;
 
     // The fields below are confined to the main loop's thread.
-    private long nextNanos;
-    private boolean led;
+    private long nextPollNanos;
+    private boolean wasLeader;
     private Optional<Long> leaderWithoutAgreementSince =
             Optional.empty(); // when this leader began to lack clock agreement
 
@@ -58,7 +58,7 @@ final class ClusterClock implements Clock {
         private final ClockReadings readings;
         private boolean reportsNoTime;
         private boolean agrees;
-        private long heardNanos;
+        private long lastReportNanos;
 
         PeerClock(ClockReadings readings) {
             this.readings = readings;
@@ -66,44 +66,44 @@ final class ClusterClock implements Clock {
 
         private String formatOffset(long nowMicros, long ownAheadMicros) {
             return readings.best(nowMicros)
-                    .map(reading -> ClockOffsetLog.seconds(reading.aheadMicros() - ownAheadMicros))
+                    .map(reading -> ClockOffsetLog.formatSeconds(reading.offsetMicros() - ownAheadMicros))
                     .orElse("unknown");
         }
     }
 
     ClusterClock(NodeSettings settings, NodePorts ports) {
         this.self = settings.raft().self();
-        this.own = ports.clock();
+        this.localClock = ports.clock();
         this.peers = ports.peers();
-        this.limits = settings.clocks();
+        this.limits = settings.clockSync();
         this.offsetLog = new ClockOffsetLog(self);
-        this.nextNanos = own.nanos();
+        this.nextPollNanos = localClock.nanos();
     }
 
     @Override
     public long nanos() {
-        return own.nanos();
+        return localClock.nanos();
     }
 
     /** Returns the agreed time, or the machine's own time if no other node has reported its clock. */
     @Override
     public long wallMicros() {
         Optional<ClockSlew> now = slew;
-        long micros = micros();
-        return now.map(each -> micros + each.aheadMicros(micros)).orElseGet(own::wallMicros);
+        long micros = monotonicMicros();
+        return now.map(each -> micros + each.offsetMicros(micros)).orElseGet(localClock::wallMicros);
     }
 
-    Agreed agreed() {
-        return agreed;
+    AgreementState agreementState() {
+        return agreementState;
     }
 
     Status status() {
-        return new Status(agreed, own.wallMicros() - wallMicros());
+        return new Status(agreementState, localClock.wallMicros() - wallMicros());
     }
 
     /** Returns this node's answer to a peer that reads its clock. */
     Peers.ClockReport report() {
-        return new Peers.ClockReport(own.wallMicros(), agreed == Agreed.YES);
+        return new Peers.ClockReport(localClock.wallMicros(), agreementState == AgreementState.YES);
     }
 
     /**
@@ -111,54 +111,56 @@ final class ClusterClock implements Clock {
      * lacks clock agreement while another node has it.
      */
     Optional<Input> tick(RaftStatus status) {
-        boolean leads = status.role() == RaftStatus.RoleName.LEADER;
-        boolean begins = leads && !led;
-        led = leads;
+        boolean isLeader = status.role() == RaftStatus.RoleName.LEADER;
+        boolean becameLeader = isLeader && !wasLeader;
+        wasLeader = isLeader;
         boolean hasNewMembers = updateMembers(status.membership().membership());
-        if (begins || hasNewMembers || own.nanos() - nextNanos >= 0) {
-            nextNanos = own.nanos() + limits.every().toNanos() / (agreed == Agreed.YES ? 1 : 10);
-            others().forEach(this::ask);
-            agree();
+        if (becameLeader || hasNewMembers || localClock.nanos() - nextPollNanos >= 0) {
+            nextPollNanos = localClock.nanos()
+                    + limits.pollInterval().toNanos() / (agreementState == AgreementState.YES ? 1 : 10);
+            otherVoters().forEach(this::poll);
+            updateAgreement();
         }
-        offsetLog.logIfNeeded(status(), this::clocks);
-        return successor(status);
+        offsetLog.logIfNeeded(status(), this::describeClocks);
+        return transferIfNoAgreement(status);
     }
 
     /**
      * Returns a leadership transfer if this leader has lacked clock agreement for too long. The target is the node with
      * the longest log among those that have agreement.
      */
-    private Optional<Input> successor(RaftStatus status) {
-        long now = own.nanos();
-        if (!led || agreed == Agreed.YES) {
+    private Optional<Input> transferIfNoAgreement(RaftStatus status) {
+        long now = localClock.nanos();
+        if (!wasLeader || agreementState == AgreementState.YES) {
             leaderWithoutAgreementSince = Optional.empty();
             return Optional.empty();
         }
         long since = leaderWithoutAgreementSince.orElse(now);
         leaderWithoutAgreementSince = Optional.of(since);
-        if (now - since < limits.patience().toNanos()) {
+        if (now - since < limits.agreementTimeout().toNanos()) {
             return Optional.empty();
         }
         leaderWithoutAgreementSince = Optional.empty(); // if the transfer fails, it is retried later
         return status.peers().stream()
-                .filter(peer -> peer.active() && agrees(peer.id()))
+                .filter(peer -> peer.active() && hasAgreement(peer.id()))
                 .max(Comparator.comparingLong(RaftStatus.PeerStatus::matchIndex))
                 .map(peer -> new Input.Transfer(peer.id()));
     }
 
-    private synchronized boolean agrees(NodeId peer) {
-        return Optional.ofNullable(others.get(peer))
+    private synchronized boolean hasAgreement(NodeId peer) {
+        return Optional.ofNullable(otherVoters.get(peer))
                 .filter(other -> other.agrees
-                        && own.nanos() - other.heardNanos < 2 * limits.every().toNanos())
+                        && localClock.nanos() - other.lastReportNanos
+                                < 2 * limits.pollInterval().toNanos())
                 .isPresent();
     }
 
     /** Lists each node's last known offset from this node's clock. */
-    private synchronized String clocks() {
-        long now = micros();
-        long ownAhead = own.wallMicros() - now;
+    private synchronized String describeClocks() {
+        long now = monotonicMicros();
+        long ownAhead = localClock.wallMicros() - now;
         var text = new StringBuilder(self + "=0");
-        others.forEach(
+        otherVoters.forEach(
                 (id, other) -> text.append(' ').append(id).append('=').append(other.formatOffset(now, ownAhead)));
         return text.toString();
     }
@@ -169,66 +171,72 @@ final class ClusterClock implements Clock {
             return false;
         }
         members = now;
-        others.keySet().removeIf(id -> !now.isVoter(id));
+        otherVoters.keySet().removeIf(id -> !now.isVoter(id));
         for (NodeId voter : now.voters()) {
             if (!voter.equals(self)) {
-                others.computeIfAbsent(voter, id -> new PeerClock(new ClockReadings(limits.readings())));
+                otherVoters.computeIfAbsent(voter, id -> new PeerClock(new ClockReadings(limits.readings())));
             }
         }
         return true;
     }
 
-    private synchronized List<NodeId> others() {
-        return List.copyOf(others.keySet());
+    private synchronized List<NodeId> otherVoters() {
+        return List.copyOf(otherVoters.keySet());
     }
 
-    private void ask(NodeId peer) {
-        long asked = micros();
-        peers.readClock(peer).thenAccept(told -> heard(peer, asked, told));
+    private void poll(NodeId peer) {
+        long requestMicros = monotonicMicros();
+        peers.readClock(peer).thenAccept(report -> onClockReport(peer, requestMicros, report));
     }
 
-    private synchronized void heard(NodeId peer, long askedMicros, Optional<Peers.ClockReport> told) {
-        PeerClock other = others.get(peer);
+    private synchronized void onClockReport(NodeId peer, long sentMicros, Optional<Peers.ClockReport> report) {
+        PeerClock other = otherVoters.get(peer);
         if (other == null) {
             return; // the peer is no longer a voter
         }
-        other.reportsNoTime = told.isEmpty();
-        other.agrees = told.filter(Peers.ClockReport::agrees).isPresent();
-        other.heardNanos = own.nanos();
-        told.ifPresent(clock -> other.readings.add(Reading.of(askedMicros, micros(), clock.wallMicros())));
-        agree();
+        other.reportsNoTime = report.isEmpty();
+        other.agrees = report.filter(Peers.ClockReport::agrees).isPresent();
+        other.lastReportNanos = localClock.nanos();
+        report.ifPresent(
+                clock -> other.readings.add(ClockReading.of(sentMicros, monotonicMicros(), clock.wallMicros())));
+        updateAgreement();
     }
 
-    private synchronized void agree() {
-        long now = micros();
-        var heard = new ArrayList<Reading>();
+    private synchronized void updateAgreement() {
+        long now = monotonicMicros();
+        var peerReadings = new ArrayList<ClockReading>();
         int silent = 0;
-        for (PeerClock other : others.values()) {
+        for (PeerClock other : otherVoters.values()) {
             if (other.reportsNoTime) {
                 silent += 1;
             } else {
-                other.readings.best(now).ifPresent(heard::add);
+                other.readings.best(now).ifPresent(peerReadings::add);
             }
         }
-        Optional<Reading> mine =
-                members.isVoter(self) ? Optional.of(new Reading(now, own.wallMicros() - now, 0)) : Optional.empty();
-        var clocks =
-                new ClockAgreement.Clocks(mine, heard, silent, members.voters().size());
+        Optional<ClockReading> ownReading = members.isVoter(self)
+                ? Optional.of(new ClockReading(now, localClock.wallMicros() - now, 0))
+                : Optional.empty();
+        var clocks = new ClockAgreement.Clocks(
+                ownReading, peerReadings, silent, members.voters().size());
         Optional<ClockAgreement> agreement =
-                ClockAgreement.of(clocks, limits.apartMax().toNanos() / 1_000);
+                ClockAgreement.of(clocks, limits.skewMax().toNanos() / 1_000);
         if (agreement.isPresent()) {
-            slew = heard.isEmpty() ? Optional.empty() : follow(agreement.get().aheadMicros(), now);
+            slew = peerReadings.isEmpty()
+                    ? Optional.empty()
+                    : slewToward(agreement.get().offsetMicros(), now);
         }
-        agreed = agreement.isPresent() ? Agreed.YES : clocks.isMajority() ? Agreed.APART : Agreed.UNHEARD;
+        agreementState = agreement.isPresent()
+                ? AgreementState.YES
+                : clocks.isMajority() ? AgreementState.APART : AgreementState.UNHEARD;
     }
 
-    private Optional<ClockSlew> follow(long aheadMicros, long now) {
-        long jumpMicros = limits.apartMax().toNanos() / 1_000;
+    private Optional<ClockSlew> slewToward(long aheadMicros, long now) {
+        long jumpMicros = limits.skewMax().toNanos() / 1_000;
         return Optional.of(slew.map(before -> before.toward(aheadMicros, now, jumpMicros))
                 .orElseGet(() -> ClockSlew.at(aheadMicros, now)));
     }
 
-    private long micros() {
-        return own.nanos() / 1_000;
+    private long monotonicMicros() {
+        return localClock.nanos() / 1_000;
     }
 }

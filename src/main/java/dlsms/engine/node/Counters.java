@@ -14,16 +14,16 @@ final class Counters {
 
     /** All reasons why a request can be refused. */
     static final List<String> LIMITS = List.of(
-            Proposals.WAIT_MAX,
-            Reads.WAIT_MAX,
+            PendingProposals.WAIT_LIMIT,
+            PendingReads.WAIT_LIMIT,
             "proposalsMax",
             "proposalsBytesMax",
             "readsMax",
             "inboxInputsMax",
             "commandBytesMax",
             "uncommittedBytesMax",
-            Proposals.DISK_RESERVE,
-            Proposals.CLOCKS_APART,
+            PendingProposals.DISK_RESERVE_LIMIT,
+            PendingProposals.CLOCK_SKEW_LIMIT,
             BY_LEADER);
 
     private final AtomicLong turns = new AtomicLong();
@@ -35,7 +35,7 @@ final class Counters {
     private final LongAdder diskSick = new LongAdder();
     private final LongAdder loopHangs = new LongAdder();
     private final LongAdder entriesCompacted = new LongAdder();
-    private final LongAdder snapshotsAsked = new LongAdder();
+    private final LongAdder snapshotsRequested = new LongAdder();
     private final LongAdder snapshotsSent = new LongAdder();
     private final LongAdder snapshotsInstalled = new LongAdder();
     private final LongAdder messagesDropped = new LongAdder();
@@ -46,7 +46,7 @@ final class Counters {
     }
 
     /** Counts one turn. Only the main loop's thread writes these counters, so they need no lock. */
-    void turn(int inputsTaken, int entries, boolean wrote, int applied) {
+    void recordTurn(int inputsTaken, int entries, boolean wrote, int applied) {
         turns.setRelease(turns.getPlain() + 1);
         inputs.setRelease(inputs.getPlain() + inputsTaken);
         writes.setRelease(writes.getPlain() + (wrote ? 1 : 0));
@@ -82,8 +82,8 @@ final class Counters {
         entriesCompacted.add(entries);
     }
 
-    void snapshotAsked() {
-        snapshotsAsked.increment();
+    void snapshotRequested() {
+        snapshotsRequested.increment();
     }
 
     void snapshotSent() {
@@ -108,10 +108,10 @@ final class Counters {
                 messagesDropped.sum(),
                 proposalsWaiting,
                 readsWaiting,
-                new NodeCounters.Upkeep(
+                new NodeCounters.Maintenance(
                         diskSick.sum(),
                         entriesCompacted.sum(),
-                        snapshotsAsked.sum(),
+                        snapshotsRequested.sum(),
                         snapshotsSent.sum(),
                         snapshotsInstalled.sum(),
                         leaderChanges.sum(),

@@ -17,18 +17,18 @@ final class DelayedEntries {
     /**
      * Returns the entries to apply in this turn.
      *
-     * @param mayWait whether applying may be deferred: this node is a follower, no read is waiting, and no tick is due
+     * @param mayDelay whether applying may be deferred: this node is a follower, no read is waiting, and no tick is due
      */
-    List<LogEntry> due(Ready ready, boolean mayWait) {
-        if (ready.install().isPresent()) {
-            forget(); // the snapshot already includes the delayed entries
+    List<LogEntry> takeDue(Ready ready, boolean mayDelay) {
+        if (ready.snapshotToInstall().isPresent()) {
+            clear(); // the snapshot already includes the delayed entries
         }
         // A follower that is catching up receives already committed entries, and applies them immediately.
         boolean moreIsComing = !ready.entries().isEmpty()
                 && (ready.committed().isEmpty()
                         || ready.committed().getLast().index()
                                 < ready.entries().getFirst().index());
-        if (mayWait && moreIsComing) {
+        if (mayDelay && moreIsComing) {
             delayed.addAll(ready.committed());
             return List.of();
         }
@@ -37,12 +37,12 @@ final class DelayedEntries {
         }
         List<LogEntry> due = delayed;
         due.addAll(ready.committed());
-        forget();
+        clear();
         return due;
     }
 
     /** Drops the entries, because the state was replaced. Raft hands them out again if they are still needed. */
-    void forget() {
+    void clear() {
         delayed = new ArrayList<>();
     }
 }

@@ -17,13 +17,13 @@ final class DiskHealthMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DiskHealthMonitor.class);
 
     /** The time between two probes of a sick disk. */
-    private static final long PROBE_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String node;
-    private final long slowNanos;
+    private final long slowThresholdNanos;
     private final Disk disk;
     private final Clock clock;
-    private final AwakeTime awake;
+    private final PauseAwareClock pauseAwareClock;
     private final Counters counters;
 
     /** The health reported by a check outside the main loop. */
@@ -31,21 +31,21 @@ final class DiskHealthMonitor {
 
     private volatile boolean slow;
     private volatile boolean failed;
-    private DiskHealth known = DiskHealth.GOOD; // the health last passed to Raft
+    private DiskHealth lastPublished = DiskHealth.GOOD; // the health last passed to Raft
     private long nextProbeNanos;
 
-    /** @param awake the clock that times the writes */
-    DiskHealthMonitor(NodeSettings settings, NodePorts ports, Counters counters, AwakeTime awake) {
-        this.awake = awake;
+    /** @param pauseAwareClock the clock that times the writes */
+    DiskHealthMonitor(NodeSettings settings, NodePorts ports, Counters counters, PauseAwareClock pauseAwareClock) {
+        this.pauseAwareClock = pauseAwareClock;
         this.node = settings.raft().self().value();
-        this.slowNanos = settings.upkeep().diskSlowMax().toNanos();
+        this.slowThresholdNanos = settings.maintenance().writeLatencyMax().toNanos();
         this.disk = ports.disk();
         this.clock = ports.clock();
         this.counters = counters;
     }
 
     /** Records the result of an external disk check. Thread-safe. */
-    void tell(DiskHealth health) {
+    void report(DiskHealth health) {
         reported = health;
     }
 
@@ -61,14 +61,14 @@ final class DiskHealthMonitor {
 
     /** Runs an operation that may wait for the disk, and marks the disk as sick if that took too long. */
     <T> T timed(Supplier<T> write) {
-        long began = awake.nanos();
+        long startNanos = pauseAwareClock.nanos();
         T result = write.get();
-        long took = awake.nanos() - began;
-        if (took > slowNanos && !slow) {
+        long elapsedNanos = pauseAwareClock.nanos() - startNanos;
+        if (elapsedNanos > slowThresholdNanos && !slow) {
             slow = true;
             counters.diskSick();
-            nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
-            LOG.warn("event=disk-sick node={} why=slow millis={}", node, took / 1_000_000);
+            nextProbeNanos = clock.nanos() + PROBE_INTERVAL_NANOS;
+            LOG.warn("event=disk-sick node={} why=slow millis={}", node, elapsedNanos / 1_000_000);
         }
         return result;
     }
@@ -89,13 +89,13 @@ final class DiskHealthMonitor {
         } else {
             LOG.warn("event=disk-still-sick node={} why={}", node, e.getMessage());
         }
-        nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
+        nextProbeNanos = clock.nanos() + PROBE_INTERVAL_NANOS;
     }
 
     /** Records that the storage was reopened. The new Raft instance starts out assuming a healthy disk. */
-    void recovered() {
+    void onRecovered() {
         failed = false;
-        known = DiskHealth.GOOD;
+        lastPublished = DiskHealth.GOOD;
         LOG.info("event=disk-well node={} after=failed", node);
     }
 
@@ -109,24 +109,24 @@ final class DiskHealthMonitor {
         if (!isProbeDue()) {
             return;
         }
-        long began = awake.nanos();
+        long startNanos = pauseAwareClock.nanos();
         disk.probe();
-        long took = awake.nanos() - began;
-        nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
-        if (took <= slowNanos) {
+        long elapsedNanos = pauseAwareClock.nanos() - startNanos;
+        nextProbeNanos = clock.nanos() + PROBE_INTERVAL_NANOS;
+        if (elapsedNanos <= slowThresholdNanos) {
             slow = false;
             LOG.info("event=disk-well node={} after=slow", node);
         }
     }
 
     /** Returns an input for Raft if the health has changed. */
-    Optional<Input> news() {
+    Optional<Input> pollChange() {
         DiskHealth now = health();
-        if (now == known) {
+        if (now == lastPublished) {
             return Optional.empty();
         }
         LOG.info("event=disk-health node={} health={}", node, now);
-        known = now;
-        return Optional.of(new Input.DiskHealthIs(now));
+        lastPublished = now;
+        return Optional.of(new Input.DiskHealthChanged(now));
     }
 }

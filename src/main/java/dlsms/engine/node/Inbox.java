@@ -23,7 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Inbox {
 
     /** Whether {@link #drain} may wait for inputs; in a simulation it never does. */
-    enum Waiting {
+    enum WaitMode {
         UNTIL_TICK,
         NEVER
     }
@@ -31,7 +31,7 @@ final class Inbox {
     private final NodeSettings settings;
     private final Clock clock;
     private final Counters counters;
-    private final Waiting waiting;
+    private final WaitMode waitMode;
     private final IoThread io;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -39,28 +39,28 @@ final class Inbox {
     private final ArrayDeque<Received> messages = new ArrayDeque<>();
     private final ArrayDeque<CallerRequest> requests = new ArrayDeque<>();
     private final ProposalBatcher proposals;
-    private final LinkedHashMap<Topic, Input> statusUpdates = new LinkedHashMap<>();
+    private final LinkedHashMap<UpdateKey, Input> statusUpdates = new LinkedHashMap<>();
     private long messageBytes;
-    private boolean drainWaits;
-    private boolean wakeHandedOver; // a wake-up is already queued on the I/O thread
+    private boolean drainBlocked;
+    private boolean wakeUpQueued; // a wake-up is already queued on the I/O thread
     private volatile boolean closed;
 
     // The inputs that the main loop itself produced, which must not be dropped. A turn produces only a limited number.
     // Confined to the main loop's thread.
-    private final List<Input> own = new ArrayList<>();
+    private final List<Input> ownInputs = new ArrayList<>();
     private long nextTickNanos;
     private boolean ticked;
 
     private record Received(Input.Received input, long bytes) {}
 
     /** The deduplication key for status updates: only the latest update for each kind and node is kept. */
-    private record Topic(Class<? extends Input> kind, Optional<NodeId> of) {}
+    private record UpdateKey(Class<? extends Input> kind, Optional<NodeId> node) {}
 
-    Inbox(NodeSettings settings, Clock clock, Counters counters, Waiting waiting, IoThread io) {
+    Inbox(NodeSettings settings, Clock clock, Counters counters, WaitMode waitMode, IoThread io) {
         this.settings = settings;
         this.clock = clock;
         this.counters = counters;
-        this.waiting = waiting;
+        this.waitMode = waitMode;
         this.io = io;
         this.proposals = new ProposalBatcher(settings);
         this.nextTickNanos = clock.nanos() + settings.tick().toNanos();
@@ -95,7 +95,7 @@ final class Inbox {
             if (requests.size() + proposals.size() >= settings.limits().inboxInputsMax() || closed) {
                 return false;
             }
-            if (!request.gathers()) {
+            if (!request.isBatchable()) {
                 requests.add(request);
                 wakeDrain();
             } else if (proposals.add(request, clock.nanos())) {
@@ -111,10 +111,10 @@ final class Inbox {
      * Adds a status update, which is never dropped. The queue stays bounded, because only the newest update for each
      * kind and node is kept.
      */
-    void tell(Input input, Optional<NodeId> about) {
+    void putStatusUpdate(Input input, Optional<NodeId> node) {
         lock.lock();
         try {
-            statusUpdates.put(new Topic(input.getClass(), about), input);
+            statusUpdates.put(new UpdateKey(input.getClass(), node), input);
             wakeDrain();
         } finally {
             lock.unlock();
@@ -125,10 +125,10 @@ final class Inbox {
      * Records that this turn's proposals are being replicated; later proposals wait for the next batch. Must be called
      * on the main loop's thread.
      */
-    void batchBegan() {
+    void onBatchStarted() {
         lock.lock();
         try {
-            proposals.batchBegan();
+            proposals.onBatchStarted();
         } finally {
             lock.unlock();
         }
@@ -139,10 +139,10 @@ final class Inbox {
      *
      * @param answered number of proposals that this turn answered
      */
-    void batchEnded(int answered) {
+    void onBatchEnded(int answered) {
         lock.lock();
         try {
-            proposals.batchEnded(answered, clock.nanos());
+            proposals.onBatchEnded(answered, clock.nanos());
         } finally {
             lock.unlock();
         }
@@ -150,15 +150,15 @@ final class Inbox {
 
     /** Adds an input at the front of the next turn; it is never dropped. Must be called on the main loop's thread. */
     void addOwn(Input input) {
-        own.add(input);
+        ownInputs.add(input);
     }
 
     /**
      * Drops the inputs from {@link #addOwn} when the Raft instance is discarded. Must be called on the main loop's
      * thread.
      */
-    void forgetOwn() {
-        own.clear();
+    void clearOwn() {
+        ownInputs.clear();
     }
 
     /**
@@ -166,12 +166,12 @@ final class Inbox {
      * tick is due. Must be called on the main loop's thread.
      */
     List<Input> drain(int inputsMax) throws InterruptedException {
-        var inputs = new ArrayList<>(own);
-        own.clear();
+        var inputs = new ArrayList<>(ownInputs);
+        ownInputs.clear();
         for (CallerRequest request : takeArrived(inputs, inputsMax)) {
-            request.taken(clock).ifPresent(inputs::add);
+            request.toInput(clock).ifPresent(inputs::add);
         }
-        ticked = tickIsDue();
+        ticked = pollTick();
         if (ticked) {
             inputs.add(new Input.Tick());
         }
@@ -190,7 +190,7 @@ final class Inbox {
     boolean isEmpty() {
         lock.lock();
         try {
-            return own.isEmpty() && nothingArrived(clock.nanos());
+            return ownInputs.isEmpty() && isNothingReady(clock.nanos());
         } finally {
             lock.unlock();
         }
@@ -215,7 +215,7 @@ final class Inbox {
     private List<CallerRequest> takeArrived(List<Input> inputs, int inputsMax) throws InterruptedException {
         lock.lock();
         try {
-            if (waiting == Waiting.UNTIL_TICK && inputs.isEmpty()) {
+            if (waitMode == WaitMode.UNTIL_TICK && inputs.isEmpty()) {
                 awaitArrival();
             }
             inputs.addAll(statusUpdates.values());
@@ -237,31 +237,31 @@ final class Inbox {
     }
 
     private void awaitArrival() throws InterruptedException {
-        drainWaits = true;
+        drainBlocked = true;
         try {
             long now = clock.nanos();
-            while (nothingArrived(now) && !closed && nextTickNanos - now > 0) {
+            while (isNothingReady(now) && !closed && nextTickNanos - now > 0) {
                 arrived.awaitNanos(proposals.sleepNanos(now, nextTickNanos - now));
                 now = clock.nanos();
             }
         } finally {
-            drainWaits = false;
+            drainBlocked = false;
         }
     }
 
-    private boolean nothingArrived(long now) {
+    private boolean isNothingReady(long now) {
         return messages.isEmpty() && requests.isEmpty() && statusUpdates.isEmpty() && !proposals.isDue(now);
     }
 
     /** Wakes up the main loop if it is waiting for inputs. The caller must hold the lock. */
     private void wakeDrain() {
-        if (!drainWaits) {
+        if (!drainBlocked) {
             return; // the loop checks the queues before it waits
         }
         if (!io.isCurrent()) {
             arrived.signal();
-        } else if (!wakeHandedOver) {
-            wakeHandedOver = true;
+        } else if (!wakeUpQueued) {
+            wakeUpQueued = true;
             io.execute(this::wakeNow);
         }
     }
@@ -269,7 +269,7 @@ final class Inbox {
     private void wakeNow() {
         lock.lock();
         try {
-            wakeHandedOver = false;
+            wakeUpQueued = false;
             arrived.signal();
         } finally {
             lock.unlock();
@@ -280,7 +280,7 @@ final class Inbox {
      * Returns whether a tick is due, and schedules the next. A pause of any length causes only one tick: a node must
      * not mistake its own pause for silence from the leader.
      */
-    private boolean tickIsDue() {
+    private boolean pollTick() {
         long now = clock.nanos();
         if (now - nextTickNanos < 0) {
             return false;

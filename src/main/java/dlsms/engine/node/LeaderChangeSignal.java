@@ -17,9 +17,9 @@ final class LeaderChangeSignal {
     }
 
     /** Completes the futures that wait for a leader change. Must be called on the main loop's thread. */
-    void changed() {
-        CompletableFuture<Void> waited = next;
+    void signal() {
+        CompletableFuture<Void> previous = next;
         next = new CompletableFuture<>();
-        io.execute(() -> waited.complete(null));
+        io.execute(() -> previous.complete(null));
     }
 }

@@ -30,7 +30,7 @@ public interface LogStore {
      * Reads entries that are no longer in memory. Returns an empty list if the log lacks the first requested entry.
      * Thread-safe.
      */
-    List<LogEntry> read(LogReadRequest wanted);
+    List<LogEntry> read(LogReadRequest request);
 
     /**
      * Deletes the entries up to and including {@code throughIndex}, which must have been applied.

@@ -14,7 +14,7 @@ import java.util.List;
 public record Majority(int answering, int needed, int voters, List<String> away, boolean lost) {
 
     /** Returns a human-readable description, such as "2 of 5 nodes answer, 3 are needed". */
-    public String sentence() {
+    public String describe() {
         return answering + " of " + voters + (voters == 1 ? " node " : " nodes ")
                 + (answering == 1 ? "answers" : "answer") + ", " + needed
                 + (needed == 1 ? " is needed" : " are needed");

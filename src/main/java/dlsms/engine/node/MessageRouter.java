@@ -13,26 +13,26 @@ import java.util.List;
 final class MessageRouter {
 
     private final NodeId self;
-    private final Peers others;
+    private final Peers peers;
     private final Inbox inbox;
 
-    MessageRouter(NodeId self, Peers others, Inbox inbox) {
+    MessageRouter(NodeId self, Peers peers, Inbox inbox) {
         this.self = self;
-        this.others = others;
+        this.peers = peers;
         this.inbox = inbox;
     }
 
     void send(List<Envelope> envelopes) {
-        var away = new ArrayList<Envelope>(envelopes.size());
+        var remote = new ArrayList<Envelope>(envelopes.size());
         for (Envelope envelope : envelopes) {
             if (envelope.to().equals(self)) {
                 inbox.addOwn(new Input.Received(self, envelope.message()));
             } else {
-                away.add(envelope);
+                remote.add(envelope);
             }
         }
-        if (!away.isEmpty()) {
-            others.send(away);
+        if (!remote.isEmpty()) {
+            peers.send(remote);
         }
     }
 }

@@ -35,14 +35,14 @@ public final class Node implements AutoCloseable {
 
     /** Recovers the node's data from disk. The caller must then call {@link #start}. */
     public Node(NodeSettings settings, NodePorts ports) {
-        this(settings, ports, new SplittableRandom(), Inbox.Waiting.UNTIL_TICK);
+        this(settings, ports, new SplittableRandom(), Inbox.WaitMode.UNTIL_TICK);
     }
 
-    private Node(NodeSettings settings, NodePorts ports, RandomGenerator dice, Inbox.Waiting waiting) {
+    private Node(NodeSettings settings, NodePorts ports, RandomGenerator random, Inbox.WaitMode waitMode) {
         this.settings = settings;
         this.ports = ports;
-        this.loop = new NodeLoop(settings, ports, dice, waiting);
-        this.watchdog = new Watchdog(settings, loop, loop.counting());
+        this.loop = new NodeLoop(settings, ports, random, waitMode);
+        this.watchdog = new Watchdog(settings, loop, loop.liveCounters());
         this.thread = Threads.named("node-" + settings.raft().self()).unstarted(this::run);
     }
 
@@ -51,8 +51,8 @@ public final class Node implements AutoCloseable {
      * instead of {@link #start}, and controls the clock and the random numbers. Turns never block, and the node is
      * deterministic.
      */
-    public static Node simulated(NodeSettings settings, NodePorts ports, RandomGenerator dice) {
-        return new Node(settings, ports, dice, Inbox.Waiting.NEVER);
+    public static Node simulated(NodeSettings settings, NodePorts ports, RandomGenerator random) {
+        return new Node(settings, ports, random, Inbox.WaitMode.NEVER);
     }
 
     public void start() {
@@ -78,7 +78,7 @@ public final class Node implements AutoCloseable {
     /**
      * Proposes a command, forwarding it if another node is the leader. Waits for a leader until the deadline, and
      * completes at most about one tick after the deadline. If the main loop hangs, the result is Unknown, but only
-     * after the loop has hung for {@link NodeSettings.Upkeep#diskSlowMax}. A command above {@link
+     * after the loop has hung for {@link NodeSettings.Maintenance#writeLatencyMax}. A command above {@link
      * NodeSettings.Limits#commandBytesMax} is answered with Busy and the limit's name.
      */
     public CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline) {
@@ -88,10 +88,10 @@ public final class Node implements AutoCloseable {
     /**
      * Proposes a command that another node forwarded. The command is never forwarded again: if this node is not the
      * leader or is too old to know the command, the answer is Refused. If too many proposals are waiting (see {@link
-     * #refusesProposal}), the answer is Busy.
+     * #checkProposalAdmission}), the answer is Busy.
      */
-    public CompletableFuture<ProposalOutcome> proposeHere(byte[] command, Deadline deadline) {
-        if (!ports.machine().knows(command)) {
+    public CompletableFuture<ProposalOutcome> proposeLocally(byte[] command, Deadline deadline) {
+        if (!ports.machine().supports(command)) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Refused(
                     settings.raft().self() + " leads and doesn't know the command: upgrade it"));
         }
@@ -111,7 +111,7 @@ public final class Node implements AutoCloseable {
      * possible now, the answer is Refused with the reason; a follower's refusal names the leader.
      */
     public CompletableFuture<ProposalOutcome> changeMembers(MemberChange change, Deadline deadline) {
-        return loop.proposals().change(change, deadline);
+        return loop.proposals().changeMembers(change, deadline);
     }
 
     /**
@@ -143,31 +143,31 @@ public final class Node implements AutoCloseable {
     }
 
     /** Receives a message from another node. It is dropped if the inbox is full. */
-    public void received(NodeId from, Message message) {
+    public void receive(NodeId from, Message message) {
         loop.inbox().offer(from, message);
     }
 
     /** Reports that a connection to or from {@code peer} broke, so the peer may be dead. */
-    public void peerLost(NodeId peer) {
-        loop.inbox().tell(new Input.PeerLost(peer), Optional.of(peer));
+    public void onPeerLost(NodeId peer) {
+        loop.inbox().putStatusUpdate(new Input.PeerLost(peer), Optional.of(peer));
     }
 
     /**
      * Reports the result of a disk check made outside the main loop. The result applies until the next report, unless
      * the loop itself observes worse health.
      */
-    public void diskHealth(DiskHealth health) {
-        loop.disk().tell(health);
+    public void reportDiskHealth(DiskHealth health) {
+        loop.diskMonitor().report(health);
     }
 
     /** Reports that a snapshot is fully staged. Ignored if this node already has the snapshot's entries. */
-    public void snapshotReceived(SnapshotMeta meta) {
-        loop.inbox().tell(new Input.SnapshotReceived(meta), Optional.empty());
+    public void onSnapshotReceived(SnapshotMeta meta) {
+        loop.inbox().putStatusUpdate(new Input.SnapshotReceived(meta), Optional.empty());
     }
 
     /** Reports the outcome of {@link Peers#sendSnapshot}. */
-    public void snapshotSent(NodeId to, boolean arrived) {
-        loop.inbox().tell(new Input.SnapshotSent(to, arrived), Optional.of(to));
+    public void onSnapshotSent(NodeId to, boolean arrived) {
+        loop.inbox().putStatusUpdate(new Input.SnapshotSent(to, arrived), Optional.of(to));
     }
 
     /** Asks Raft to transfer leadership to {@code to}. {@link #status} shows the outcome. */
@@ -185,13 +185,13 @@ public final class Node implements AutoCloseable {
     }
 
     /** Returns this node's state report for its peers. */
-    public StateReport report() {
+    public StateReport stateReport() {
         return ports.machine().report();
     }
 
     /** Receives a peer's state report. */
-    public void reported(StateReport report) {
-        ports.machine().heard(report);
+    public void onPeerReport(StateReport report) {
+        ports.machine().onPeerReport(report);
     }
 
     /** Returns Raft's status after the last turn. */
@@ -204,24 +204,24 @@ public final class Node implements AutoCloseable {
      * and disk.
      */
     public NodeView view() {
-        return loop.view(hangs());
+        return loop.view(isHung());
     }
 
     /** Returns this node's health, which indicates how much the cluster can rely on the node. */
     public NodeHealth health() {
-        return loop.health(hangs());
+        return loop.health(isHung());
     }
 
     /**
-     * Returns whether the current turn has run longer than {@link NodeSettings.Upkeep#diskSlowMax}. Until the turn
-     * ends, this node makes no progress and {@link #status} is stale.
+     * Returns whether the current turn has run longer than {@link NodeSettings.Maintenance#writeLatencyMax}. Until the
+     * turn ends, this node makes no progress and {@link #status} is stale.
      */
-    public boolean hangs() {
-        return watchdog.hangs();
+    public boolean isHung() {
+        return watchdog.isHung();
     }
 
     /** Returns whether this node was the leader after the last turn. */
-    public boolean leads() {
+    public boolean isLeader() {
         return loop.status().role() == RaftStatus.RoleName.LEADER;
     }
 
@@ -234,8 +234,8 @@ public final class Node implements AutoCloseable {
      * Returns a future that completes when the leader changes or is lost. To avoid missing a change, call this method
      * before {@link #leader}.
      */
-    public CompletableFuture<Void> nextLeader() {
-        return loop.leaderNews().next();
+    public CompletableFuture<Void> nextLeaderChange() {
+        return loop.leaderChangeSignal().next();
     }
 
     /** Returns how many voters were connected at the last tick, and whether that is a majority. */
@@ -261,18 +261,18 @@ public final class Node implements AutoCloseable {
      * caller. {@link #propose} itself applies only the fixed limits, so operator commands and internal commands are
      * accepted even under overload.
      */
-    public Optional<ProposalOutcome.Busy> refusesProposal() {
+    public Optional<ProposalOutcome.Busy> checkProposalAdmission() {
         var admission = loop.proposals().admission();
-        return admission.refuses(loop.proposals().waiting())
-                ? Optional.of(new ProposalOutcome.Busy(admission.limit(), admission.retryMillis()))
+        return admission.shouldRefuse(loop.proposals().waiting())
+                ? Optional.of(new ProposalOutcome.Busy(admission.limitName(), admission.retryMillis()))
                 : Optional.empty();
     }
 
     /** Returns a refusal, and counts it, if too many reads are waiting. */
-    public Optional<ProposalOutcome.Busy> refusesRead() {
+    public Optional<ProposalOutcome.Busy> checkReadAdmission() {
         var admission = loop.reads().admission();
-        return admission.refuses(loop.reads().waiting())
-                ? Optional.of(new ProposalOutcome.Busy(admission.limit(), admission.retryMillis()))
+        return admission.shouldRefuse(loop.reads().waiting())
+                ? Optional.of(new ProposalOutcome.Busy(admission.limitName(), admission.retryMillis()))
                 : Optional.empty();
     }
 
@@ -285,12 +285,12 @@ public final class Node implements AutoCloseable {
      * Returns the clock for this node's deadlines. Its wall time is the time on which a majority of the clocks agree.
      */
     public Clock clock() {
-        return loop.time();
+        return loop.clusterClock();
     }
 
     /** Returns this node's answer to a peer that reads its clock. */
     public Peers.ClockReport clockReport() {
-        return loop.time().report();
+        return loop.clusterClock().report();
     }
 
     /**
@@ -338,18 +338,18 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private void fail(Throwable why) {
+    private void fail(Throwable cause) {
         try {
-            if (why instanceof NodeTooOldException) {
-                LOG.error("event=too-old node={} why=\"{}\"", settings.raft().self(), why.getMessage());
+            if (cause instanceof NodeTooOldException) {
+                LOG.error("event=too-old node={} why=\"{}\"", settings.raft().self(), cause.getMessage());
             } else {
-                LOG.error("event=loop-failed node={}", settings.raft().self(), why);
+                LOG.error("event=loop-failed node={}", settings.raft().self(), cause);
             }
             loop.inbox().close();
-            loop.close("the node has stopped: " + why);
+            loop.close("the node has stopped: " + cause);
         } finally {
             // The steps above can fail as well, for example if the heap is full. The process must still end.
-            stopped.completeExceptionally(why);
+            stopped.completeExceptionally(cause);
         }
     }
 

@@ -21,23 +21,23 @@ public record NodeCounters(
         long messagesDropped,
         int proposalsWaiting,
         int readsWaiting,
-        Upkeep upkeep) {
+        Maintenance maintenance) {
 
     /**
      * Counters for the maintenance of disk and log.
      *
      * @param diskSick how often a write took too long or failed
      * @param entriesCompacted entries deleted from the log
-     * @param snapshotsAsked how often a follower needed a snapshot
+     * @param snapshotsRequested how often a follower needed a snapshot
      * @param snapshotsSent snapshots that arrived completely
      * @param snapshotsInstalled snapshots installed on this node
      * @param leaderChanges how often this node saw a new leader
      * @param loopHangs how often a turn of the loop exceeded the time limit for a write
      */
-    public record Upkeep(
+    public record Maintenance(
             long diskSick,
             long entriesCompacted,
-            long snapshotsAsked,
+            long snapshotsRequested,
             long snapshotsSent,
             long snapshotsInstalled,
             long leaderChanges,

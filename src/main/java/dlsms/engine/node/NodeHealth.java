@@ -7,15 +7,16 @@ import dlsms.engine.raft.RaftStatus;
 /**
  * A node's own view of its health.
  *
- * @param hangs see {@link Node#hangs}
- * @param sick whether its disk is sick, so that it doesn't lead and its messages may be delayed
- * @param hearsLeader whether it is the leader or is in contact with the leader
- * @param behind number of entries that a leader has committed and this node has not applied
+ * @param isHung see {@link Node#isHung}
+ * @param isDiskSick whether its disk is sick, so that it doesn't lead and its messages may be delayed
+ * @param hasLeaderContact whether it is the leader or is in contact with the leader
+ * @param lagEntries number of entries that a leader has committed and this node has not applied
  */
-public record NodeHealth(boolean hangs, boolean sick, boolean hearsLeader, long behind, Part part) {
+public record NodeHealth(
+        boolean isHung, boolean isDiskSick, boolean hasLeaderContact, long lagEntries, MemberStatus memberStatus) {
 
     /** The node's role in the membership. */
-    public enum Part {
+    public enum MemberStatus {
         /** A voter whose disk id matches the membership. */
         VOTES,
         /** A learner, which doesn't count towards majorities. */
@@ -27,22 +28,22 @@ public record NodeHealth(boolean hangs, boolean sick, boolean hearsLeader, long 
     }
 
     /** @param disk id of this node's data folder */
-    static NodeHealth of(RaftStatus status, long disk, long appliedIndex, DiskHealth health, boolean hangs) {
+    static NodeHealth of(RaftStatus status, long disk, long appliedIndex, DiskHealth health, boolean isHung) {
         return new NodeHealth(
-                hangs,
+                isHung,
                 health == DiskHealth.SICK,
                 status.leader().isPresent(),
-                Math.max(0, status.heardCommitIndex() - appliedIndex),
-                part(status, disk));
+                Math.max(0, status.knownCommitIndex() - appliedIndex),
+                memberStatus(status, disk));
     }
 
-    private static Part part(RaftStatus status, long disk) {
+    private static MemberStatus memberStatus(RaftStatus status, long disk) {
         var members = status.membership().membership();
-        if (members.countsFrom(status.self(), disk)) {
-            return Part.VOTES;
+        if (members.isVoterOnDisk(status.self(), disk)) {
+            return MemberStatus.VOTES;
         }
         return members.member(status.self())
-                .map(member -> member.role() == Member.Role.LEARNER ? Part.LEARNS : Part.RETURNS)
-                .orElse(Part.OUTSIDE);
+                .map(member -> member.role() == Member.Role.LEARNER ? MemberStatus.LEARNS : MemberStatus.RETURNS)
+                .orElse(MemberStatus.OUTSIDE);
     }
 }

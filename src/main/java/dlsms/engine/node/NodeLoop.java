@@ -24,88 +24,90 @@ final class NodeLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
 
     private final NodeSettings settings;
-    private final RandomGenerator dice;
+    private final RandomGenerator random;
     private final NodePorts ports;
     private final LogStore log;
     private final StateMachine machine;
     private final Counters counters = new Counters();
     private final DelayedEntries delayed = new DelayedEntries();
-    private final ClusterClock time;
+    private final ClusterClock clusterClock;
     private final Inbox inbox;
-    private final Answers answers;
-    private final MessageRouter peers;
-    private final Proposals proposals;
-    private final Reads reads;
-    private final AwakeTime awake;
-    private final DiskHealthMonitor disk;
+    private final AnswerBatch answers;
+    private final MessageRouter router;
+    private final PendingProposals proposals;
+    private final PendingReads reads;
+    private final PauseAwareClock pauseAwareClock;
+    private final DiskHealthMonitor diskMonitor;
     private final Compaction compaction;
-    private final Snapshotting snapshots;
+    private final SnapshotCoordinator snapshots;
     private final RefusalLog refusals;
-    private final MajorityWatch majority;
-    private final LeaderChangeSignal leaderNews;
+    private final MajorityMonitor majority;
+    private final LeaderChangeSignal leaderChangeSignal;
     private Raft raft; // recreated after a failed write
     private long durableIndex; // last entry whose effect on the state is durable
-    private Membership others = Membership.NONE; // the membership last passed to Peers.members
+    private Membership publishedMembership = Membership.NONE; // the membership last passed to Peers.updateMembers
     private Optional<NodeId> lastLeader = Optional.empty();
     private volatile RaftStatus status;
-    private volatile Turn underWay = Turn.NONE;
+    private volatile Turn currentTurn = Turn.NONE;
 
     /** The main loop's inbox and its outgoing answers. */
-    record Mail(Inbox in, Answers out) {}
+    record Mailboxes(Inbox in, AnswerBatch out) {}
 
-    /** One turn of the loop. Turns are compared by identity, and their start time comes from {@link AwakeTime}. */
+    /**
+     * One turn of the loop. Turns are compared by identity, and their start time comes from {@link PauseAwareClock}.
+     */
     static final class Turn {
 
         static final Turn NONE = new Turn(0);
 
-        private final long beganNanos;
+        private final long startNanos;
 
-        private Turn(long beganNanos) {
-            this.beganNanos = beganNanos;
+        private Turn(long startNanos) {
+            this.startNanos = startNanos;
         }
 
-        long beganNanos() {
-            return beganNanos;
+        long startNanos() {
+            return startNanos;
         }
     }
 
     /** Recovers the node's data from disk. */
-    NodeLoop(NodeSettings settings, NodePorts ports, RandomGenerator dice, Inbox.Waiting waiting) {
+    NodeLoop(NodeSettings settings, NodePorts ports, RandomGenerator random, Inbox.WaitMode waitMode) {
         this.settings = settings;
-        this.dice = dice;
+        this.random = random;
         this.ports = ports;
-        awake = new AwakeTime(ports.clock());
+        pauseAwareClock = new PauseAwareClock(ports.clock());
         log = ports.log();
         machine = ports.machine();
         raft = recoverRaft();
         status = raft.status();
-        time = new ClusterClock(settings, ports);
-        inbox = new Inbox(settings, time, counters, waiting, ports.io());
-        answers = new Answers(ports.io());
-        var mail = new Mail(inbox, answers);
-        peers = new MessageRouter(settings.raft().self(), ports.peers(), inbox);
-        disk = new DiskHealthMonitor(settings, ports, counters, awake);
-        proposals = new Proposals(settings, ports, mail, counters, this::turnStatus);
-        reads = new Reads(settings, ports, mail, counters);
-        compaction = new Compaction(settings.upkeep(), log, ports.clock(), counters);
-        snapshots = new Snapshotting(settings.raft().self(), ports, compaction, counters);
+        clusterClock = new ClusterClock(settings, ports);
+        inbox = new Inbox(settings, clusterClock, counters, waitMode, ports.io());
+        answers = new AnswerBatch(ports.io());
+        var mailboxes = new Mailboxes(inbox, answers);
+        router = new MessageRouter(settings.raft().self(), ports.peers(), inbox);
+        diskMonitor = new DiskHealthMonitor(settings, ports, counters, pauseAwareClock);
+        proposals = new PendingProposals(settings, ports, mailboxes, counters, this::turnStatus);
+        reads = new PendingReads(settings, ports, mailboxes, counters);
+        compaction = new Compaction(settings.maintenance(), log, ports.clock(), counters);
+        snapshots = new SnapshotCoordinator(settings.raft().self(), ports, compaction, counters);
         refusals = new RefusalLog(settings.raft().self().value(), counters, ports.clock());
-        majority = new MajorityWatch(settings, ports.peers(), status);
-        leaderNews = new LeaderChangeSignal(ports.io());
+        majority = new MajorityMonitor(settings, ports.peers(), status);
+        leaderChangeSignal = new LeaderChangeSignal(ports.io());
     }
 
     private Raft recoverRaft() {
         RaftSettings.Limits limits = settings.raft().limits();
         RecoveredState recovered =
                 log.restore(machine.appliedIndex(), limits.suffixBytesMax(), limits.suffixEntriesMax());
-        return new Raft(settings.raft(), recovered, dice);
+        return new Raft(settings.raft(), recovered, random);
     }
 
     /** Runs one turn and the periodic work between two turns. */
     void advance() throws InterruptedException {
-        underWay = new Turn(awake.nanos());
+        currentTurn = new Turn(pauseAwareClock.nanos());
         try {
-            if (disk.failed()) {
+            if (diskMonitor.failed()) {
                 turnWithoutDisk();
             } else {
                 turn();
@@ -116,14 +118,14 @@ final class NodeLoop {
         }
         boolean leaderChanged = publishStatus();
         if (leaderChanged) {
-            proposals.leaderChanged(electionTimeout());
-            leaderNews.changed();
+            proposals.onLeaderChanged(electionTimeout());
+            leaderChangeSignal.signal();
         }
         if (inbox.ticked()) {
-            time.tick(status).ifPresent(inbox::addOwn);
+            clusterClock.tick(status).ifPresent(inbox::addOwn);
             proposals.expire();
             reads.expire();
-            reads.askAgain();
+            reads.retryFailed();
             proposals.admission().adjustIfDue();
             reads.admission().adjustIfDue();
             refusals.logIfDue();
@@ -134,12 +136,12 @@ final class NodeLoop {
         }
     }
 
-    /** Refuses requests that can't be answered without a majority, if {@link MajorityWatch} reports it as lost. */
+    /** Refuses requests that can't be answered without a majority, if {@link MajorityMonitor} reports it as lost. */
     private void checkMajority() {
         majority.update(status);
         if (majority.last().lost()) {
-            proposals.withoutMajority(majority.last().sentence());
-            reads.withoutMajority(majority.last().sentence());
+            proposals.onMajorityLost(majority.last().describe());
+            reads.onMajorityLost(majority.last().describe());
         }
     }
 
@@ -147,19 +149,19 @@ final class NodeLoop {
     void turn() throws InterruptedException {
         List<Input> inputs = collectInputs(); // ticks, messages, proposals, reads
         Ready ready = raft.step(inputs); // Raft computes the actions to take
-        peers.send(ready.messages()); // safe before the write: a leader's AppendEntries need not wait for its disk
+        router.send(ready.messages()); // safe before the write: a leader's AppendEntries need not wait for its disk
         install(ready); // a received snapshot, if any, replaces log and state
-        disk.timed(() -> log.append(ready.hardState(), ready.entries())); // group commit: durable on return
-        peers.send(ready.promises()); // votes, vote requests and acknowledgements must wait for the write
-        noteDurable(ready);
-        List<LogEntry> due = delayed.due(ready, mayDelay());
-        List<AppliedProposal> applied = disk.timed(() -> machine.apply(due)); // apply the committed entries
+        diskMonitor.timed(() -> log.append(ready.hardState(), ready.entries())); // group commit: durable on return
+        router.send(ready.messagesAfterWrite()); // votes, vote requests and acknowledgements must wait for the write
+        advanceDurableIndex(ready);
+        List<LogEntry> due = delayed.takeDue(ready, mayDelay());
+        List<AppliedProposal> applied = diskMonitor.timed(() -> machine.apply(due)); // apply the committed entries
         proposals.complete(ready.proposalResults(), applied); // answer the proposals
         reads.complete(ready.reads()); // answer the reads for which the state is recent enough
-        answers.leave();
-        load(ready.wanted()); // read entries for a lagging follower, as an input of the next turn
-        snapshots.send(ready.snapshots()); // send snapshots to followers whose entries were compacted
-        counters.turn(inputs.size(), ready.entries().size(), writes(ready), due.size());
+        answers.flush();
+        loadEntries(ready.logRead()); // read entries for a lagging follower, as an input of the next turn
+        snapshots.send(ready.snapshotTargets()); // send snapshots to followers whose entries were compacted
+        counters.recordTurn(inputs.size(), ready.entries().size(), hasWrites(ready), due.size());
     }
 
     private boolean mayDelay() {
@@ -167,7 +169,7 @@ final class NodeLoop {
     }
 
     private List<Input> collectInputs() throws InterruptedException {
-        disk.news().ifPresent(inbox::addOwn);
+        diskMonitor.pollChange().ifPresent(inbox::addOwn);
         return drainInbox();
     }
 
@@ -175,41 +177,41 @@ final class NodeLoop {
         List<Input> inputs = inbox.drain(settings.limits().inputsPerTurnMax());
         for (Input input : inputs) {
             if (input instanceof Input.SnapshotSent(NodeId to, boolean arrived)) {
-                snapshots.sent(to, arrived);
+                snapshots.onSent(to, arrived);
             }
         }
         return inputs;
     }
 
     private void install(Ready ready) {
-        ready.install().ifPresent(meta -> {
+        ready.snapshotToInstall().ifPresent(meta -> {
             snapshots.install(meta);
-            proposals.installed(meta.base().position());
+            proposals.onSnapshotInstalled(meta.base().position());
             durableIndex = meta.base().index();
         });
     }
 
     // Advances {@code durableIndex}. A synced write also makes all earlier writes durable, including the applied state.
-    private void noteDurable(Ready ready) {
-        if (writes(ready)) {
+    private void advanceDurableIndex(Ready ready) {
+        if (hasWrites(ready)) {
             durableIndex = machine.appliedIndex();
         }
     }
 
-    private void load(Optional<LogReadRequest> wanted) {
-        wanted.ifPresent(entries -> inbox.addOwn(new Input.Loaded(log.read(entries))));
+    private void loadEntries(Optional<LogReadRequest> request) {
+        request.ifPresent(entries -> inbox.addOwn(new Input.EntriesLoaded(log.read(entries))));
     }
 
-    private static boolean writes(Ready ready) {
+    private static boolean hasWrites(Ready ready) {
         return ready.hardState().isPresent() || !ready.entries().isEmpty();
     }
 
     /** Performs a small amount of periodic maintenance at each tick. */
     private void maintain() {
         if (inbox.ticked()) {
-            compaction.dropBefore(machine.oldBeforeMicros());
-            compaction.advance(raft.status(), durableIndex).ifPresent(inbox::addOwn);
-            disk.probe();
+            compaction.setRetentionCutoff(machine.retentionCutoffMicros());
+            compaction.compactIfNeeded(raft.status(), durableIndex).ifPresent(inbox::addOwn);
+            diskMonitor.probe();
         }
     }
 
@@ -218,17 +220,18 @@ final class NodeLoop {
      * acknowledgements any more. A leader can still ask another node to take over.
      */
     private void onDiskFailure(DiskException e) {
-        boolean led = status.role() == RaftStatus.RoleName.LEADER;
-        boolean wasHealthy = !disk.failed();
-        disk.failed(e);
+        boolean wasLeader = status.role() == RaftStatus.RoleName.LEADER;
+        boolean wasHealthy = !diskMonitor.failed();
+        diskMonitor.failed(e);
         if (wasHealthy) {
-            if (led) {
-                disk.news()
-                        .ifPresent(sick -> peers.send(raft.step(List.of(sick)).messages()));
+            if (wasLeader) {
+                diskMonitor
+                        .pollChange()
+                        .ifPresent(sick -> router.send(raft.step(List.of(sick)).messages()));
             }
-            inbox.forgetOwn();
-            proposals.diskFailed();
-            reads.raftLost();
+            inbox.clearOwn();
+            proposals.onDiskFailure();
+            reads.onRaftDiscarded();
         }
     }
 
@@ -240,8 +243,8 @@ final class NodeLoop {
         List<Input> inputs = drainInbox();
         proposals.complete(SuspendedRaft.proposalResults(inputs), List.of());
         reads.complete(SuspendedRaft.answers(inputs));
-        answers.leave();
-        if (disk.isProbeDue()) {
+        answers.flush();
+        if (diskMonitor.isProbeDue()) {
             recover();
         }
     }
@@ -250,40 +253,40 @@ final class NodeLoop {
     private void recover() {
         ports.disk().reopen();
         machine.reload();
-        delayed.forget();
-        disk.timed(ports.disk()::probe);
+        delayed.clear();
+        diskMonitor.timed(ports.disk()::probe);
         raft = recoverRaft();
         durableIndex = machine.appliedIndex();
-        disk.recovered();
+        diskMonitor.onRecovered();
     }
 
     /** Fails all waiting and future requests. Called after the last turn. */
-    void close(String why) {
-        underWay = Turn.NONE;
-        answers.leave();
-        proposals.close(why);
-        reads.close(why);
+    void close(String reason) {
+        currentTurn = Turn.NONE;
+        answers.flush();
+        proposals.close(reason);
+        reads.close(reason);
     }
 
     /**
      * Answers callers whose deadline has passed while the loop hangs. The loop removes their requests later.
      * Thread-safe.
      */
-    void answerLate() {
-        proposals.answerLate();
-        reads.answerLate();
+    void answerOverdue() {
+        proposals.answerOverdue();
+        reads.answerOverdue();
     }
 
     /** Returns the clock that excludes process pauses. The watchdog samples it. */
-    AwakeTime awake() {
-        return awake;
+    PauseAwareClock pauseAwareClock() {
+        return pauseAwareClock;
     }
 
     /**
      * Returns the most recently started turn; {@link Turn#NONE} before the loop starts and after it stops. Thread-safe.
      */
-    Turn turnUnderWay() {
-        return underWay;
+    Turn currentTurn() {
+        return currentTurn;
     }
 
     /** Thread-safe. */
@@ -294,22 +297,22 @@ final class NodeLoop {
     /**
      * Returns the status for operators. Thread-safe.
      *
-     * @param hangs whether this loop hangs, which is reported as a sick disk
+     * @param isHung whether this loop hangs, which is reported as a sick disk
      */
-    NodeView view(boolean hangs) {
+    NodeView view(boolean isHung) {
         RaftStatus now = status;
-        DiskHealth health = hangs ? DiskHealth.SICK : disk.health();
+        DiskHealth health = isHung ? DiskHealth.SICK : diskMonitor.health();
         return NodeView.of(
                 now,
                 machine.appliedIndex(),
                 NodeView.disk(health, now, log.bytes(), snapshots),
-                NodeView.clock(time.status()),
+                NodeView.clock(clusterClock.status()),
                 majority.last());
     }
 
     /** Thread-safe. */
-    LeaderChangeSignal leaderNews() {
-        return leaderNews;
+    LeaderChangeSignal leaderChangeSignal() {
+        return leaderChangeSignal;
     }
 
     /** Thread-safe. */
@@ -320,10 +323,10 @@ final class NodeLoop {
     /**
      * Returns the node's health. Thread-safe.
      *
-     * @param hangs whether this loop hangs
+     * @param isHung whether this loop hangs
      */
-    NodeHealth health(boolean hangs) {
-        return NodeHealth.of(status, settings.raft().disk(), machine.appliedIndex(), disk.health(), hangs);
+    NodeHealth health(boolean isHung) {
+        return NodeHealth.of(status, settings.raft().disk(), machine.appliedIndex(), diskMonitor.health(), isHung);
     }
 
     /** Thread-safe. */
@@ -332,27 +335,27 @@ final class NodeLoop {
     }
 
     /** Thread-safe. */
-    ClusterClock time() {
-        return time;
+    ClusterClock clusterClock() {
+        return clusterClock;
     }
 
     /** Returns the disk monitor. Any thread may report disk health to it. */
-    DiskHealthMonitor disk() {
-        return disk;
+    DiskHealthMonitor diskMonitor() {
+        return diskMonitor;
     }
 
     /** Returns the pending proposals. Any thread may add a proposal. */
-    Proposals proposals() {
+    PendingProposals proposals() {
         return proposals;
     }
 
     /** Returns the pending reads. Any thread may add a read. */
-    Reads reads() {
+    PendingReads reads() {
         return reads;
     }
 
     /** Thread-safe. */
-    Counters counting() {
+    Counters liveCounters() {
         return counters;
     }
 
@@ -365,13 +368,13 @@ final class NodeLoop {
     NodePressure pressure() {
         return new NodePressure(
                 new NodePressure.Queue(
-                        proposals.waiting(), proposals.admission().waitingMax(), proposals.oldestNanos()),
-                new NodePressure.Queue(reads.waiting(), reads.admission().waitingMax(), reads.oldestNanos()),
+                        proposals.waiting(), proposals.admission().waitingMax(), proposals.longestWaitNanos()),
+                new NodePressure.Queue(reads.waiting(), reads.admission().waitingMax(), reads.longestWaitNanos()),
                 counters.refused());
     }
 
     private TurnStatus turnStatus() {
-        return new TurnStatus(status, disk.health(), time.agreed());
+        return new TurnStatus(status, diskMonitor.health(), clusterClock.agreementState());
     }
 
     private Duration electionTimeout() {
@@ -380,12 +383,12 @@ final class NodeLoop {
 
     private boolean publishStatus() {
         RaftStatus before = status;
-        RaftStatus now = disk.failed() ? SuspendedRaft.status(before) : raft.status();
+        RaftStatus now = diskMonitor.failed() ? SuspendedRaft.status(before) : raft.status();
         status = now;
         Membership members = now.membership().membership();
-        if (!members.equals(others)) {
-            others = members;
-            ports.peers().members(members);
+        if (!members.equals(publishedMembership)) {
+            publishedMembership = members;
+            ports.peers().updateMembers(members);
             LOG.info(
                     "event=members node={} index={} members={}",
                     now.self(),

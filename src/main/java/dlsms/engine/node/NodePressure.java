@@ -14,7 +14,7 @@ public record NodePressure(Queue proposals, Queue reads, SortedMap<String, Long>
      * The waiting requests of one kind.
      *
      * @param waitingMax the current limit on waiting requests
-     * @param oldestNanos how long the oldest request has waited; 0 if there is none
+     * @param longestWaitNanos how long the oldest request has waited; 0 if there is none
      */
-    public record Queue(int waiting, int waitingMax, long oldestNanos) {}
+    public record Queue(int waiting, int waitingMax, long longestWaitNanos) {}
 }

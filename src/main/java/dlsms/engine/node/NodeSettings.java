@@ -10,7 +10,13 @@ import java.time.Duration;
  * @param tick time between two ticks of Raft's clock
  */
 public record NodeSettings(
-        RaftSettings raft, Duration tick, Limits limits, Upkeep upkeep, Waiting waiting, Gather gather, Clocks clocks) {
+        RaftSettings raft,
+        Duration tick,
+        Limits limits,
+        Maintenance maintenance,
+        AdmissionLimits admission,
+        Batching batching,
+        ClockSync clockSync) {
 
     /** Uses a tick of 25 ms and the default limits. */
     public static NodeSettings of(RaftSettings raft) {
@@ -19,12 +25,12 @@ public record NodeSettings(
 
     /** Uses the default maintenance settings. */
     public NodeSettings(RaftSettings raft, Duration tick, Limits limits) {
-        this(raft, tick, limits, Upkeep.DEFAULT);
+        this(raft, tick, limits, Maintenance.DEFAULT);
     }
 
     /** Uses the defaults for waiting, batching and clocks. */
-    public NodeSettings(RaftSettings raft, Duration tick, Limits limits, Upkeep upkeep) {
-        this(raft, tick, limits, upkeep, Waiting.DEFAULT, Gather.DEFAULT, Clocks.DEFAULT);
+    public NodeSettings(RaftSettings raft, Duration tick, Limits limits, Maintenance maintenance) {
+        this(raft, tick, limits, maintenance, AdmissionLimits.DEFAULT, Batching.DEFAULT, ClockSync.DEFAULT);
     }
 
     /**
@@ -53,25 +59,26 @@ public record NodeSettings(
     }
 
     /**
-     * The adaptive limits on waiting requests, separate for proposals and reads; see {@link Admission}.
+     * The adaptive limits on waiting requests, separate for proposals and reads; see {@link AdmissionControl}.
      *
      * @param waitMax the acceptable queueing delay; above it the limit falls
      * @param interval time between two adjustments
      * @param waitingMin the lower bound of the limit
-     * @param waitingFirst the initial limit
-     * @param queuelessMax up to this many waiting requests don't delay each other noticeably, so latency depends only
-     *     on disk and network
+     * @param waitingInitial the initial limit
+     * @param negligibleQueueMax up to this many waiting requests don't delay each other noticeably, so latency depends
+     *     only on disk and network
      */
-    public record Waiting(Duration waitMax, Duration interval, int waitingMin, int waitingFirst, int queuelessMax) {
+    public record AdmissionLimits(
+            Duration waitMax, Duration interval, int waitingMin, int waitingInitial, int negligibleQueueMax) {
 
-        public static final Waiting DEFAULT =
-                new Waiting(Duration.ofMillis(150), Duration.ofMillis(100), 256, 2_000, 32);
+        public static final AdmissionLimits DEFAULT =
+                new AdmissionLimits(Duration.ofMillis(150), Duration.ofMillis(100), 256, 2_000, 32);
 
         /** @throws IllegalArgumentException if no request could ever wait */
-        public Waiting {
-            if (!waitMax.isPositive() || !interval.isPositive() || waitingMin < 1 || waitingFirst < waitingMin) {
+        public AdmissionLimits {
+            if (!waitMax.isPositive() || !interval.isPositive() || waitingMin < 1 || waitingInitial < waitingMin) {
                 throw new IllegalArgumentException("waitMax and interval must be positive, and at least one request may"
-                        + " wait: " + waitMax + ", " + interval + ", " + waitingMin + ", " + waitingFirst);
+                        + " wait: " + waitMax + ", " + interval + ", " + waitingMin + ", " + waitingInitial);
             }
         }
     }
@@ -79,21 +86,21 @@ public record NodeSettings(
     /**
      * How long proposals are delayed for batching; see {@link ProposalBatcher}.
      *
-     * @param underWayMax longest wait for the batch that is being replicated
-     * @param pauseMax longest wait after that batch for new proposals from the callers that were just answered; also
+     * @param inFlightWaitMax longest wait for the batch that is being replicated
+     * @param lingerMax longest wait after that batch for new proposals from the callers that were just answered; also
      *     limited to twice the duration of that batch
      * @param answeredMin the minimum number of answered callers for which that wait applies
      */
-    public record Gather(Duration underWayMax, Duration pauseMax, int answeredMin) {
+    public record Batching(Duration inFlightWaitMax, Duration lingerMax, int answeredMin) {
 
-        public static final Gather DEFAULT = new Gather(Duration.ofMillis(40), Duration.ofMillis(20), 8);
+        public static final Batching DEFAULT = new Batching(Duration.ofMillis(40), Duration.ofMillis(20), 8);
 
         /** @throws IllegalArgumentException if a time is negative or {@code answeredMin} is less than 2 */
-        public Gather {
-            if (underWayMax.isNegative() || pauseMax.isNegative() || answeredMin < 2) {
+        public Batching {
+            if (inFlightWaitMax.isNegative() || lingerMax.isNegative() || answeredMin < 2) {
                 throw new IllegalArgumentException(
-                        "inFlightWaitMax and lingerMax must not be negative, answeredMin at least 2: " + underWayMax
-                                + ", " + pauseMax + ", " + answeredMin);
+                        "inFlightWaitMax and lingerMax must not be negative, answeredMin at least 2: " + inFlightWaitMax
+                                + ", " + lingerMax + ", " + answeredMin);
             }
         }
     }
@@ -101,24 +108,26 @@ public record NodeSettings(
     /**
      * How the nodes agree on the time; see {@link ClusterClock}.
      *
-     * @param every interval between readings of the other clocks; a tenth of this while there is no agreement
-     * @param apartMax clocks that differ by more than this don't agree
-     * @param patience how long a leader waits for agreement before it tries to transfer leadership
+     * @param pollInterval interval between readings of the other clocks; a tenth of this while there is no agreement
+     * @param skewMax clocks that differ by more than this don't agree
+     * @param agreementTimeout how long a leader waits for agreement before it tries to transfer leadership
      * @param readings how long a reading is valid, and how fast clocks drift
      */
-    public record Clocks(Duration every, Duration apartMax, Duration patience, ClockReadings.Limits readings) {
+    public record ClockSync(
+            Duration pollInterval, Duration skewMax, Duration agreementTimeout, ClockReadings.Limits readings) {
 
-        public static final Clocks DEFAULT = new Clocks(
+        public static final ClockSync DEFAULT = new ClockSync(
                 Duration.ofSeconds(1),
                 Duration.ofMinutes(1),
                 Duration.ofSeconds(1),
                 new ClockReadings.Limits(Duration.ofHours(1).toNanos() / 1_000, 500));
 
         /** @throws IllegalArgumentException if the clocks could never agree */
-        public Clocks {
-            if (!every.isPositive() || !apartMax.isPositive() || patience.isNegative()) {
-                throw new IllegalArgumentException("pollInterval and skewMax must be positive, agreementTimeout not negative: "
-                        + every + ", " + apartMax + ", " + patience);
+        public ClockSync {
+            if (!pollInterval.isPositive() || !skewMax.isPositive() || agreementTimeout.isNegative()) {
+                throw new IllegalArgumentException(
+                        "pollInterval and skewMax must be positive, agreementTimeout not negative: " + pollInterval
+                                + ", " + skewMax + ", " + agreementTimeout);
             }
         }
     }
@@ -129,19 +138,19 @@ public record NodeSettings(
      * @param logEntriesMax entries in the log; above that, the oldest applied entries are deleted until a quarter is
      *     left. Entries that a reachable follower or a snapshot transfer needs are kept, up to twice this number
      * @param logBytesMax the same limit in bytes; whichever is reached first applies
-     * @param diskSlowMax a disk is considered sick if a write takes longer. A small write is then tried once a second,
-     *     and the disk is healthy again when that write completes within this time
+     * @param writeLatencyMax a disk is considered sick if a write takes longer. A small write is then tried once a
+     *     second, and the disk is healthy again when that write completes within this time
      */
-    public record Upkeep(int logEntriesMax, long logBytesMax, Duration diskSlowMax) {
+    public record Maintenance(int logEntriesMax, long logBytesMax, Duration writeLatencyMax) {
 
-        public static final Upkeep DEFAULT = new Upkeep(200_000, 256L << 20, Duration.ofSeconds(1));
+        public static final Maintenance DEFAULT = new Maintenance(200_000, 256L << 20, Duration.ofSeconds(1));
 
         /** @throws IllegalArgumentException if a limit is too small to work */
-        public Upkeep {
-            if (logEntriesMax < 4 || logBytesMax < 1_024 || !diskSlowMax.isPositive()) {
+        public Maintenance {
+            if (logEntriesMax < 4 || logBytesMax < 1_024 || !writeLatencyMax.isPositive()) {
                 throw new IllegalArgumentException("logEntriesMax is at least 4, logBytesMax at least 1,024 and"
                         + " writeLatencyMax positive, not " + logEntriesMax + ", " + logBytesMax + ", "
-                        + diskSlowMax);
+                        + writeLatencyMax);
             }
         }
     }

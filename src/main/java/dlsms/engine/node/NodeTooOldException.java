@@ -10,14 +10,14 @@ public final class NodeTooOldException extends RuntimeException {
 
     /**
      * @param level the cluster's level
-     * @param known the highest level that this release knows
+     * @param supportedLevel the highest level that this release knows
      */
-    public static NodeTooOldException of(int level, int known) {
-        return new NodeTooOldException("the cluster has level " + level + ", this release knows " + known);
+    public static NodeTooOldException of(int level, int supportedLevel) {
+        return new NodeTooOldException("the cluster has level " + level + ", this release knows " + supportedLevel);
     }
 
-    /** @param why a one-line description of the unsupported data */
-    public NodeTooOldException(String why) {
-        super("this node is older than the cluster: upgrade it (" + why + ")");
+    /** @param detail a one-line description of the unsupported data */
+    public NodeTooOldException(String detail) {
+        super("this node is older than the cluster: upgrade it (" + detail + ")");
     }
 }

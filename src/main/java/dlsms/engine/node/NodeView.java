@@ -70,18 +70,18 @@ public record NodeView(
      *
      * @param agreed yes (a majority of the clocks agree), unheard (too few clocks answered) or apart (the clocks differ
      *     too much)
-     * @param offMicros how far this machine's clock is ahead of the last agreed time
+     * @param offsetMicros how far this machine's clock is ahead of the last agreed time
      */
-    public record ClockView(String agreed, long offMicros) {}
+    public record ClockView(String agreed, long offsetMicros) {}
 
     static ClockView clock(ClusterClock.Status status) {
-        return new ClockView(lower(status.agreed()), status.offMicros());
+        return new ClockView(lowerCaseName(status.agreed()), status.offsetMicros());
     }
 
     static NodeView of(RaftStatus status, long appliedIndex, DiskView disk, ClockView clock, Majority majority) {
         return new NodeView(
                 status.self().value(),
-                lower(status.role()),
+                lowerCaseName(status.role()),
                 status.leader().map(leader -> leader.value()),
                 status.term(),
                 status.last().index(),
@@ -95,9 +95,13 @@ public record NodeView(
                 majority);
     }
 
-    static DiskView disk(DiskHealth health, RaftStatus status, long logBytes, Snapshotting snapshots) {
+    static DiskView disk(DiskHealth health, RaftStatus status, long logBytes, SnapshotCoordinator snapshots) {
         return new DiskView(
-                lower(health), status.base().index(), logBytes, snapshots.sentIndex(), snapshots.installedIndex());
+                lowerCaseName(health),
+                status.base().index(),
+                logBytes,
+                snapshots.sentIndex(),
+                snapshots.installedIndex());
     }
 
     private static PeerView peer(RaftStatus.PeerStatus peer) {
@@ -115,10 +119,10 @@ public record NodeView(
     }
 
     private static MemberView member(Member member) {
-        return new MemberView(member.id().value(), member.address(), lower(member.role()), member.disk());
+        return new MemberView(member.id().value(), member.address(), lowerCaseName(member.role()), member.disk());
     }
 
-    private static String lower(Enum<?> name) {
+    private static String lowerCaseName(Enum<?> name) {
         return name.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -27,7 +27,7 @@ public interface Peers {
     CompletableFuture<ProposalOutcome> forward(NodeId leader, byte[] command, Deadline deadline);
 
     /**
-     * Starts sending a snapshot in the background; {@link Node#snapshotSent} reports the outcome. Does nothing if a
+     * Starts sending a snapshot in the background; {@link Node#onSnapshotSent} reports the outcome. Does nothing if a
      * snapshot is already being sent to that node. Thread-safe.
      */
     void sendSnapshot(NodeId to);
@@ -56,5 +56,5 @@ public interface Peers {
     }
 
     /** Replaces the list of members and their addresses. Must be called on the main loop's thread. */
-    void members(Membership membership);
+    void updateMembers(Membership membership);
 }

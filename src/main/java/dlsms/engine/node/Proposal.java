@@ -41,11 +41,11 @@ final class Proposal implements CallerRequest {
     final CompletableFuture<ProposalOutcome> answer = new CompletableFuture<>();
     volatile Stage stage = Stage.PARKED;
     /** The node to which the proposal was forwarded. */
-    volatile Optional<NodeId> sentTo = Optional.empty();
+    volatile Optional<NodeId> forwardedTo = Optional.empty();
     /** When to abandon the proposal: at its deadline, or earlier if an answer has become unlikely. */
-    volatile Deadline until;
+    volatile Deadline abandonAt;
     /** When the proposal was last routed, by {@link Clock#nanos}. */
-    volatile long sinceNanos;
+    volatile long routedAtNanos;
     // The position at which the proposal was appended. Confined to the main loop's thread.
     LogPosition position = LogPosition.NONE;
 
@@ -57,7 +57,7 @@ final class Proposal implements CallerRequest {
         this.ticket = ticket;
         this.command = command;
         this.deadline = deadline;
-        this.until = deadline;
+        this.abandonAt = deadline;
         this.scope = scope;
         this.change = change;
     }
@@ -72,29 +72,29 @@ final class Proposal implements CallerRequest {
      * no effect. If the caller has stopped waiting, the next tick reports the proposal as not appended.
      */
     @Override
-    public Optional<Input> taken(Clock clock) {
+    public Optional<Input> toInput(Clock clock) {
         if (answer.isDone()) {
             return Optional.empty();
         }
-        if (deadline.over(clock)) {
-            until = new Deadline(clock.nanos());
+        if (deadline.isExpiredOrCancelled(clock)) {
+            abandonAt = new Deadline(clock.nanos());
             return Optional.empty();
         }
         stage = Stage.APPENDED;
-        return Optional.of(change.<Input>map(wanted -> new Input.ChangeMembers(ticket, wanted))
+        return Optional.of(change.<Input>map(memberChange -> new Input.ChangeMembers(ticket, memberChange))
                 .orElseGet(() -> new Input.Propose(ticket, clock.wallMicros(), command)));
     }
 
     @Override
-    public boolean gathers() {
+    public boolean isBatchable() {
         return true;
     }
 
     /** Returns the outcome of abandoning the proposal in its current stage. */
-    ProposalOutcome givenUp(String why) {
+    ProposalOutcome abandonedOutcome(String reason) {
         return switch (stage) {
-            case PARKED, QUEUED -> new ProposalOutcome.Refused(why);
-            case APPENDED, FORWARDED -> new ProposalOutcome.Unknown(why);
+            case PARKED, QUEUED -> new ProposalOutcome.Refused(reason);
+            case APPENDED, FORWARDED -> new ProposalOutcome.Unknown(reason);
         };
     }
 }

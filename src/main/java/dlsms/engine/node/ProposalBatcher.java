@@ -14,22 +14,22 @@ import java.util.Collection;
  */
 final class ProposalBatcher {
 
-    private final NodeSettings.Gather settings;
+    private final NodeSettings.Batching settings;
     private final int perTurnMax;
     private final ArrayDeque<CallerRequest> waiting = new ArrayDeque<>();
-    private int wanted; // proposals are held back until this many are waiting
-    private long untilNanos; // when to stop holding proposals back; unused if wanted is 0
-    private long beganNanos; // when the newest batch was taken
+    private int targetSize; // proposals are held back until this many are waiting
+    private long holdUntilNanos; // when to stop holding proposals back; unused if wanted is 0
+    private long batchStartNanos; // when the newest batch was taken
 
     ProposalBatcher(NodeSettings settings) {
-        this.settings = settings.gather();
+        this.settings = settings.batching();
         this.perTurnMax = settings.limits().inputsPerTurnMax();
     }
 
     /** Adds a proposal. Returns whether a turn should take the waiting proposals now. */
     boolean add(CallerRequest proposal, long nowNanos) {
         waiting.add(proposal);
-        return !holdsBack(nowNanos);
+        return !isHolding(nowNanos);
     }
 
     int size() {
@@ -38,22 +38,22 @@ final class ProposalBatcher {
 
     /** Returns whether a turn should take the waiting proposals now. */
     boolean isDue(long nowNanos) {
-        return !waiting.isEmpty() && !holdsBack(nowNanos);
+        return !waiting.isEmpty() && !isHolding(nowNanos);
     }
 
     /** Returns how long the loop may sleep, which is at most {@code nanos}. */
     long sleepNanos(long nowNanos, long nanos) {
-        return holdsBack(nowNanos) ? Math.min(nanos, untilNanos - nowNanos) : nanos;
+        return isHolding(nowNanos) ? Math.min(nanos, holdUntilNanos - nowNanos) : nanos;
     }
 
     /** Moves the proposals for this turn to {@code taken}. */
     void take(Collection<CallerRequest> taken, long nowNanos) {
-        if (holdsBack(nowNanos)) {
+        if (isHolding(nowNanos)) {
             return;
         }
-        wanted = 0;
+        targetSize = 0;
         if (!waiting.isEmpty()) {
-            beganNanos = nowNanos;
+            batchStartNanos = nowNanos;
         }
         for (int i = 0; i < perTurnMax && !waiting.isEmpty(); i++) {
             taken.add(waiting.poll());
@@ -61,8 +61,8 @@ final class ProposalBatcher {
     }
 
     /** Records that the last batch is in the log and is being replicated. */
-    void batchBegan() {
-        hold(Integer.MAX_VALUE, beganNanos, settings.underWayMax().toNanos());
+    void onBatchStarted() {
+        hold(Integer.MAX_VALUE, batchStartNanos, settings.inFlightWaitMax().toNanos());
     }
 
     /**
@@ -70,22 +70,25 @@ final class ProposalBatcher {
      *
      * @param answered number of callers that were just answered
      */
-    void batchEnded(int answered, long nowNanos) {
+    void onBatchEnded(int answered, long nowNanos) {
         if (answered < settings.answeredMin()) {
-            wanted = 0;
+            targetSize = 0;
         } else {
-            long tookNanos = nowNanos - beganNanos;
+            long elapsedNanos = nowNanos - batchStartNanos;
             int callers = Math.min(answered + waiting.size(), perTurnMax);
-            hold(callers, nowNanos, Math.min(2 * tookNanos, settings.pauseMax().toNanos()));
+            hold(
+                    callers,
+                    nowNanos,
+                    Math.min(2 * elapsedNanos, settings.lingerMax().toNanos()));
         }
     }
 
     private void hold(int count, long sinceNanos, long nanos) {
-        wanted = count;
-        untilNanos = sinceNanos + nanos;
+        targetSize = count;
+        holdUntilNanos = sinceNanos + nanos;
     }
 
-    private boolean holdsBack(long nowNanos) {
-        return waiting.size() < wanted && nowNanos - untilNanos < 0;
+    private boolean isHolding(long nowNanos) {
+        return waiting.size() < targetSize && nowNanos - holdUntilNanos < 0;
     }
 }

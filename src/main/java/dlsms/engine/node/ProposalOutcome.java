@@ -5,7 +5,7 @@ public sealed interface ProposalOutcome
         permits AppliedProposal, ProposalOutcome.Refused, ProposalOutcome.Busy, ProposalOutcome.Unknown {
 
     /** The command was not appended, or another entry replaced it. It has no effect and may be proposed again. */
-    record Refused(String why) implements ProposalOutcome {}
+    record Refused(String reason) implements ProposalOutcome {}
 
     /**
      * The command was not appended, because the limit named in {@code limit} is reached.
@@ -20,5 +20,5 @@ public sealed interface ProposalOutcome
     }
 
     /** The command may or may not be applied later, because the deadline passed or the link to the leader broke. */
-    record Unknown(String why) implements ProposalOutcome {}
+    record Unknown(String reason) implements ProposalOutcome {}
 }

@@ -11,7 +11,7 @@ public sealed interface ReadResult<R> {
     record Value<R>(R value, long appliedIndex) implements ReadResult<R> {}
 
     /** No leader confirmed the read before the deadline, or the state had not reached the requested index. */
-    record NotConfirmed<R>(String why) implements ReadResult<R> {}
+    record NotConfirmed<R>(String reason) implements ReadResult<R> {}
 
     /**
      * The read was refused because the limit named in {@code limit} is reached.

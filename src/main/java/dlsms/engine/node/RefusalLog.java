@@ -18,39 +18,39 @@ final class RefusalLog {
     private final Counters counters;
     private final Clock clock;
     private SortedMap<String, Long> logged;
-    private long nextNanos;
+    private long nextLogNanos;
 
     RefusalLog(String node, Counters counters, Clock clock) {
         this.node = node;
         this.counters = counters;
         this.clock = clock;
         this.logged = counters.refused();
-        this.nextNanos = clock.nanos();
+        this.nextLogNanos = clock.nanos();
     }
 
     /** Logs the new refusals if a log line is due. Called periodically. */
     void logIfDue() {
-        news().ifPresent(refused -> LOG.warn("event=refused node={} {}", node, refused));
+        pollSummary().ifPresent(refused -> LOG.warn("event=refused node={} {}", node, refused));
     }
 
     /** Returns the number of refusals by limit since the last log line, if a new line is due. */
-    Optional<String> news() {
-        if (clock.nanos() - nextNanos < 0) {
+    Optional<String> pollSummary() {
+        if (clock.nanos() - nextLogNanos < 0) {
             return Optional.empty();
         }
         var now = counters.refused();
-        var more = new TreeMap<String, Long>();
+        var newRefusals = new TreeMap<String, Long>();
         now.forEach((limit, count) -> {
             if (count > logged.get(limit)) {
-                more.put(limit, count - logged.get(limit));
+                newRefusals.put(limit, count - logged.get(limit));
             }
         });
-        if (more.isEmpty()) {
+        if (newRefusals.isEmpty()) {
             return Optional.empty();
         }
         logged = now;
-        nextNanos = clock.nanos() + LOG_INTERVAL_NANOS;
-        return Optional.of(more.entrySet().stream()
+        nextLogNanos = clock.nanos() + LOG_INTERVAL_NANOS;
+        return Optional.of(newRefusals.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .collect(Collectors.joining(" ")));
     }

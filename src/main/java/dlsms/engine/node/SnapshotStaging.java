@@ -19,7 +19,7 @@ public interface SnapshotStaging {
      *
      * @throws IllegalArgumentException if its bytes or its number are wrong
      */
-    void take(long number, byte[] bytes);
+    void write(long number, byte[] bytes);
 
     /**
      * Marks the snapshot as complete. {@link Disk#install} may then be called, even if the stream was restarted in

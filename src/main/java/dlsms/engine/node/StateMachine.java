@@ -20,7 +20,7 @@ public interface StateMachine {
     /**
      * Returns whether {@link #apply} can handle {@code command}; checked before it is appended to the log. Thread-safe.
      */
-    default boolean knows(byte[] command) {
+    default boolean supports(byte[] command) {
         return true;
     }
 
@@ -30,10 +30,10 @@ public interface StateMachine {
     }
 
     /** Receives a peer's state report. Thread-safe. */
-    default void heard(StateReport report) {}
+    default void onPeerReport(StateReport report) {}
 
     /** Returns the retention cutoff: applied entries with earlier time stamps must be deleted from the log. */
-    default long oldBeforeMicros() {
+    default long retentionCutoffMicros() {
         return 0;
     }
 

@@ -47,7 +47,7 @@ final class SuspendedRaft {
                 last.last(),
                 last.lastChain(),
                 last.commitIndex(),
-                last.heardCommitIndex(),
+                last.knownCommitIndex(),
                 last.base(),
                 last.membership(),
                 List.of());

@@ -16,52 +16,52 @@ final class Watchdog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
 
-    private static final long CHECK_INTERVAL_MILLIS = AwakeTime.LOOK_EVERY.toMillis();
+    private static final long CHECK_INTERVAL_MILLIS = PauseAwareClock.SAMPLE_INTERVAL.toMillis();
 
     private final NodeId node;
-    private final long hangsNanos;
+    private final long hangThresholdNanos;
     private final NodeLoop loop;
     private final Counters counters;
-    private final ScheduledExecutorService thread =
+    private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("watchdog").factory());
-    private volatile boolean hangs;
+    private volatile boolean isHung;
 
     Watchdog(NodeSettings settings, NodeLoop loop, Counters counters) {
         this.node = settings.raft().self();
-        this.hangsNanos = settings.upkeep().diskSlowMax().toNanos();
+        this.hangThresholdNanos = settings.maintenance().writeLatencyMax().toNanos();
         this.loop = loop;
         this.counters = counters;
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(
+        executor.scheduleWithFixedDelay(
                 this::checkLoop, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns whether the current turn has exceeded the time limit for a write. Thread-safe. */
-    boolean hangs() {
-        return hangs;
+    boolean isHung() {
+        return isHung;
     }
 
     /** Stops the watchdog's thread. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     private void checkLoop() {
-        loop.awake().sample();
-        NodeLoop.Turn now = loop.turnUnderWay();
-        long tookNanos = loop.awake().nanos() - now.beganNanos();
-        if (now != NodeLoop.Turn.NONE && tookNanos > hangsNanos) {
-            if (!hangs) {
-                hangs = true;
+        loop.pauseAwareClock().sample();
+        NodeLoop.Turn now = loop.currentTurn();
+        long elapsedNanos = loop.pauseAwareClock().nanos() - now.startNanos();
+        if (now != NodeLoop.Turn.NONE && elapsedNanos > hangThresholdNanos) {
+            if (!isHung) {
+                isHung = true;
                 counters.loopHung();
-                LOG.warn("event=loop-hangs node={} millis={}", node, tookNanos / 1_000_000);
+                LOG.warn("event=loop-hangs node={} millis={}", node, elapsedNanos / 1_000_000);
             }
-            loop.answerLate();
-        } else if (hangs) {
-            hangs = false;
+            loop.answerOverdue();
+        } else if (isHung) {
+            isHung = false;
             LOG.info("event=loop-goes-on node={}", node);
         }
     }

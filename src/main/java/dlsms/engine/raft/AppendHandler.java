@@ -9,49 +9,49 @@ import java.util.List;
 final class AppendHandler {
 
     private final RaftState state;
-    private final StepOutput outbox;
+    private final StepOutput output;
     private long leaderTerm; // the term to which matchedIndex and reportedCommitIndex belong
     private long matchedIndex; // this node's log is known to match the leader's up to this index
     private long
             reportedCommitIndex; // commit index that the leader reported with a read; this log may not reach it yet
-    private long heardCommitIndex; // greatest commit index reported by any leader; never decreases
+    private long knownCommitIndex; // greatest commit index reported by any leader; never decreases
 
-    AppendHandler(RaftState state, StepOutput outbox) {
+    AppendHandler(RaftState state, StepOutput output) {
         this.state = state;
-        this.outbox = outbox;
+        this.output = output;
     }
 
     /** @throws LogDivergedException if this log and the leader's log have different histories at the same position */
     void onAppend(NodeId leader, Append append) {
         if (append.term() < state.term()) {
-            outbox.promise(leader, rejection(append.previous().index(), LogPosition.NONE, 0));
+            output.sendAfterWrite(leader, rejection(append.previous().index(), LogPosition.NONE, 0));
             return;
         }
         if (!isWellFormed(append)) {
             return; // a correct leader never sends such a request, so it is ignored
         }
-        state.heardLeader(leader);
-        heardCommitIndex = Math.max(heardCommitIndex, append.leaderCommit());
+        state.onLeaderContact(leader);
+        knownCommitIndex = Math.max(knownCommitIndex, append.leaderCommit());
         // Compacted entries are committed, so they always match the leader's log.
         LogPosition previous = append.previous();
-        if (!state.log().compacted(previous.index()) && !state.log().contains(previous)) {
+        if (!state.log().isCompacted(previous.index()) && !state.log().contains(previous)) {
             reject(leader, append);
             return;
         }
         checkChain(previous, append.previousChain());
         long stored = store(append.entries());
         long lastMatched = previous.index() + stored;
-        matched(append.term(), lastMatched);
+        recordMatch(append.term(), lastMatched);
         // leaderCommit alone is not enough: beyond the last entry of this request, this log may still hold entries from
         // another leader (§5.3).
         state.log().commitTo(Math.min(Math.max(append.leaderCommit(), reportedCommitIndex), lastMatched));
         if (stored < append.entries().size()) {
-            LogPosition here = state.log().positionAt(lastMatched);
-            outbox.promise(leader, rejection(previous.index(), here, append.round()));
+            LogPosition local = state.log().positionAt(lastMatched);
+            output.sendAfterWrite(leader, rejection(previous.index(), local, append.round()));
             return;
         }
         // Acknowledge only the entries that this request covers. Later local entries may still be truncated.
-        outbox.promise(leader, appended(lastMatched, append.round()));
+        output.sendAfterWrite(leader, appended(lastMatched, append.round()));
     }
 
     private Appended appended(long matchIndex, long round) {
@@ -82,14 +82,14 @@ final class AppendHandler {
                     + ", but here " + state.log().positionAt(previous.index()) + " is committed");
         }
         LogPosition hint = state.log().lastAtMost(previous.index(), previous.term());
-        outbox.promise(leader, rejection(previous.index(), hint, append.round()));
+        output.sendAfterWrite(leader, rejection(previous.index(), hint, append.round()));
     }
 
     // Compares the rolling hashes. Index and term can match (Log Matching) while the bytes differ, for example after a
     // bit flip on one of the disks.
     private void checkChain(LogPosition position, long chain) {
-        long here = state.log().chainAt(position.index());
-        if (chain != 0 && here != 0 && here != chain) {
+        long local = state.log().chainAt(position.index());
+        if (chain != 0 && local != 0 && local != chain) {
             throw new LogDivergedException(
                     "the rolling hash up to " + position + " is not the leader's: one of the logs is corrupt");
         }
@@ -103,12 +103,12 @@ final class AppendHandler {
         RaftLog log = state.log();
         int stored = 0;
         for (LogEntry entry : entries) {
-            if (!log.compacted(entry.index()) && !log.contains(entry.position())) {
+            if (!log.isCompacted(entry.index()) && !log.contains(entry.position())) {
                 if (state.health() == DiskHealth.FULL && entry.kind() != LogEntry.Kind.NOOP) {
                     return stored;
                 }
                 if (entry.index() <= log.lastIndex()) {
-                    log.cutFrom(entry.index());
+                    log.truncateFrom(entry.index());
                 }
                 log.append(entry);
             }
@@ -117,11 +117,11 @@ final class AppendHandler {
         return stored;
     }
 
-    long heardCommitIndex() {
-        return heardCommitIndex;
+    long knownCommitIndex() {
+        return knownCommitIndex;
     }
 
-    private void matched(long term, long index) {
+    private void recordMatch(long term, long index) {
         resetIfNewTerm(term);
         matchedIndex = Math.max(matchedIndex, index);
     }
@@ -144,7 +144,7 @@ final class AppendHandler {
             return;
         }
         if (last.term() > state.term()) {
-            state.adopt(last.term());
+            state.adoptTerm(last.term());
         }
         if (state.log().contains(last)) {
             checkChain(last, meta.base().chain());
@@ -155,9 +155,9 @@ final class AppendHandler {
             state.stepDown();
         }
         state.log().install(meta);
-        outbox.install(meta);
-        matched(state.term(), last.index()); // committed, so every leader from its term on has this entry
-        state.leader().ifPresent(leader -> outbox.promise(leader, appended(last.index(), 0)));
+        output.install(meta);
+        recordMatch(state.term(), last.index()); // committed, so every leader from its term on has this entry
+        state.leader().ifPresent(leader -> output.sendAfterWrite(leader, appended(last.index(), 0)));
     }
 
     /**

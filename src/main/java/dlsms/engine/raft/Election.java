@@ -12,18 +12,18 @@ import java.util.SortedSet;
 final class Election {
 
     private final RaftState state;
-    private final StepOutput outbox;
+    private final StepOutput output;
     private final Replication replication;
 
-    Election(RaftState state, StepOutput outbox, Replication replication) {
+    Election(RaftState state, StepOutput output, Replication replication) {
         this.state = state;
-        this.outbox = outbox;
+        this.output = output;
         this.replication = replication;
     }
 
     /** Starts a PreVote if the election timeout has passed. */
     void onTick() {
-        if (!state.timedOut()) {
+        if (!state.hasTimedOut()) {
             return;
         }
         switch (state.role()) {
@@ -46,10 +46,10 @@ final class Election {
         var candidate = state.becomePreCandidate();
         for (NodeId voter : state.membership().voters()) {
             if (!voter.equals(state.self())) {
-                outbox.send(voter, request(state.term() + 1, Reason.PRE_VOTE, voter));
+                output.send(voter, voteRequest(state.term() + 1, Reason.PRE_VOTE, voter));
             }
         }
-        count(candidate, state.self()); // a PreVote promises nothing, so the node's own vote needs no disk write
+        countVote(candidate, state.self()); // a PreVote promises nothing, so the node's own vote needs no disk write
     }
 
     // Starts an election. The vote requests are sent only after term and vote are durable: a node that lost them in a
@@ -57,14 +57,15 @@ final class Election {
     private void campaign(Reason reason) {
         state.becomeCandidate();
         for (NodeId voter : state.membership().voters()) {
-            boolean own = voter.equals(state.self());
-            outbox.promise(voter, own ? new Vote(state.term(), false, true) : request(state.term(), reason, voter));
+            boolean isSelf = voter.equals(state.self());
+            output.sendAfterWrite(
+                    voter, isSelf ? new Vote(state.term(), false, true) : voteRequest(state.term(), reason, voter));
         }
     }
 
     // Builds a vote request that names the voter's disk. A node that lost its disk has also lost its votes, so only the
     // disk recorded in the membership may answer.
-    private RequestVote request(long term, Reason reason, NodeId voter) {
+    private RequestVote voteRequest(long term, Reason reason, NodeId voter) {
         long disk = state.membership().member(voter).map(Member::disk).orElse(0L);
         return new RequestVote(term, state.log().last(), reason, disk);
     }
@@ -93,41 +94,42 @@ final class Election {
         if (request.voterDisk() != 0 && request.voterDisk() != state.settings().disk()) {
             return; // addressed to a previous disk, which may already have voted in this term
         }
-        boolean hasLiveLeader = state.hearsLeader() && request.reason() != Reason.TRANSFER;
+        boolean hasLiveLeader = state.hasLiveLeader() && request.reason() != Reason.TRANSFER;
         if (hasLiveLeader && request.term() > state.term()) {
             // Don't answer: a rejection would carry no new information, and this node must not adopt the newer term of
             // a disruptive candidate.
             return;
         }
-        if (!upToDate(request.last())) {
-            state.markNeeded();
+        if (!isUpToDate(request.last())) {
+            state.markVoteNeeded();
         }
         switch (request.reason()) {
             case PRE_VOTE -> answerPreVote(candidate, request);
-            case ELECTION, TRANSFER -> answer(candidate, request);
+            case ELECTION, TRANSFER -> answerVote(candidate, request);
         }
     }
 
     private void answerPreVote(NodeId candidate, RequestVote request) {
-        boolean granted = request.term() > state.term() && upToDate(request.last());
-        outbox.send(candidate, new Vote(granted ? request.term() : state.term(), true, granted));
+        boolean granted = request.term() > state.term() && isUpToDate(request.last());
+        output.send(candidate, new Vote(granted ? request.term() : state.term(), true, granted));
     }
 
-    private void answer(NodeId candidate, RequestVote request) {
+    private void answerVote(NodeId candidate, RequestVote request) {
         if (request.term() > state.term()) {
-            state.adopt(request.term());
+            state.adoptTerm(request.term());
         }
-        boolean free = state.vote().map(candidate::equals).orElse(state.leader().isEmpty());
-        boolean granted = request.term() == state.term() && free && upToDate(request.last());
+        boolean canVote =
+                state.vote().map(candidate::equals).orElse(state.leader().isEmpty());
+        boolean granted = request.term() == state.term() && canVote && isUpToDate(request.last());
         if (granted) {
             state.voteFor(candidate);
         }
-        outbox.promise(candidate, new Vote(state.term(), false, granted));
+        output.sendAfterWrite(candidate, new Vote(state.term(), false, granted));
     }
 
     // Checks that the candidate's log is at least as up to date as this log, by last term and then by length (§5.4.1).
     // This ensures that a leader has every committed entry.
-    private boolean upToDate(LogPosition candidateLast) {
+    private boolean isUpToDate(LogPosition candidateLast) {
         return candidateLast.compareTo(state.log().last()) >= 0;
     }
 
@@ -136,12 +138,12 @@ final class Election {
         switch (state.role()) {
             case RaftRole.PreCandidate candidate -> {
                 if (vote.preVote() && vote.granted() && vote.term() == state.term() + 1) {
-                    count(candidate, voter);
+                    countVote(candidate, voter);
                 }
             }
             case RaftRole.Candidate candidate -> {
                 if (!vote.preVote() && vote.granted() && vote.term() == state.term()) {
-                    count(candidate, voter);
+                    countVote(candidate, voter);
                 }
             }
             case RaftRole.Follower follower -> {}
@@ -149,20 +151,20 @@ final class Election {
         }
     }
 
-    private void count(RaftRole.PreCandidate candidate, NodeId voter) {
-        if (isMajorityWith(candidate.granted(), voter)) {
+    private void countVote(RaftRole.PreCandidate candidate, NodeId voter) {
+        if (addVoteAndCheckQuorum(candidate.granted(), voter)) {
             campaign(Reason.ELECTION);
         }
     }
 
-    private void count(RaftRole.Candidate candidate, NodeId voter) {
-        if (isMajorityWith(candidate.granted(), voter)) {
+    private void countVote(RaftRole.Candidate candidate, NodeId voter) {
+        if (addVoteAndCheckQuorum(candidate.granted(), voter)) {
             state.becomeLeader();
             replication.begin();
         }
     }
 
-    private boolean isMajorityWith(SortedSet<NodeId> granted, NodeId voter) {
+    private boolean addVoteAndCheckQuorum(SortedSet<NodeId> granted, NodeId voter) {
         granted.add(voter);
         return state.membership().hasQuorum(granted);
     }

@@ -23,8 +23,8 @@ public sealed interface Input {
      */
     record Transfer(NodeId to) implements Input {}
 
-    /** The entries that {@link Ready#wanted} requested, read from disk; empty if the log no longer has them. */
-    record Loaded(List<LogEntry> entries) implements Input {}
+    /** The entries that {@link Ready#logRead} requested, read from disk; empty if the log no longer has them. */
+    record EntriesLoaded(List<LogEntry> entries) implements Input {}
 
     /** An operator wants to change the members. The {@link ProposalResult} carries the same ticket. */
     record ChangeMembers(long ticket, MemberChange change) implements Input {}
@@ -33,7 +33,7 @@ public sealed interface Input {
     record PeerLost(NodeId peer) implements Input {}
 
     /** The health of the disk has changed. */
-    record DiskHealthIs(DiskHealth health) implements Input {}
+    record DiskHealthChanged(DiskHealth health) implements Input {}
 
     /** The log on disk now begins after {@code base}. */
     record Compacted(LogBase base) implements Input {}
@@ -41,6 +41,6 @@ public sealed interface Input {
     /** A complete snapshot is on disk and can be installed. */
     record SnapshotReceived(SnapshotMeta meta) implements Input {}
 
-    /** A snapshot transfer requested by {@link Ready#snapshots} has completed or failed. */
+    /** A snapshot transfer requested by {@link Ready#snapshotTargets} has completed or failed. */
     record SnapshotSent(NodeId to, boolean arrived) implements Input {}
 }

@@ -10,20 +10,20 @@ final class Leader implements RaftRole {
     /**
      * A leadership transfer in progress.
      *
-     * @param untilTick the tick at which the leader abandons the transfer and accepts proposals again
+     * @param deadlineTick the tick at which the leader abandons the transfer and accepts proposals again
      */
-    record Transfer(NodeId to, long untilTick) {}
+    record Transfer(NodeId to, long deadlineTick) {}
 
     private final NodeId self;
     private final long firstIndex;
     // all other members, sorted by name, followed by removed members that may not know of their removal yet
     private List<Progress> peers = List.of();
-    private boolean votes; // whether this node is a voter; false as soon as its own removal is in the log
-    private int voters;
+    private boolean isVoter; // whether this node is a voter; false as soon as its own removal is in the log
+    private int voterCount;
     private long ownMatchIndex; // last index that is durable on this node's disk; counted like any other voter's
     private Optional<Transfer> transfer = Optional.empty();
-    private Optional<NodeId> lastTarget = Optional.empty();
-    private long transferAskedTick = -1; // negative until TimeoutNow was sent to the target
+    private Optional<NodeId> lastTransferTarget = Optional.empty();
+    private long timeoutNowSentTick = -1; // negative until TimeoutNow was sent to the target
 
     /** @param firstIndex index of this leader's first entry, the NOOP of its term */
     Leader(NodeId self, long firstIndex) {
@@ -36,29 +36,29 @@ final class Leader implements RaftRole {
     }
 
     /** Applies a new membership. Replication to new members starts with a probe at {@code nextIndex}. */
-    void lead(Membership membership, long nextIndex, long nowTick) {
-        List<Progress> led = new ArrayList<>();
+    void applyMembership(Membership membership, long nextIndex, long nowTick) {
+        List<Progress> updated = new ArrayList<>();
         for (Member member : membership.members()) {
             if (!member.id().equals(self)) {
                 var peer = peer(member.id()).orElseGet(() -> new Progress(member, nextIndex, nowTick));
-                peer.becomes(member);
-                led.add(peer);
+                peer.updateMember(member);
+                updated.add(peer);
             }
         }
         for (Progress peer : peers) {
             if (!membership.contains(peer.id())) {
-                peer.departs();
-                led.add(peer);
+                peer.markRemoved();
+                updated.add(peer);
             }
         }
-        peers = led;
-        votes = membership.isVoter(self);
-        voters = membership.voters().size();
+        peers = updated;
+        isVoter = membership.isVoter(self);
+        voterCount = membership.voters().size();
     }
 
     /** Stops replicating to removed members that know of their removal, or have had {@code ticks} to learn of it. */
     void dropRemovedPeers(MembershipAt committed, int ticks, long nowTick) {
-        peers.removeIf(peer -> peer.departed() && peer.mayBeDropped(committed.index(), ticks, nowTick));
+        peers.removeIf(peer -> peer.isRemoved() && peer.mayBeDropped(committed.index(), ticks, nowTick));
     }
 
     /** Returns all other members, sorted by name, and removed members that may not know of their removal yet. */
@@ -76,23 +76,23 @@ final class Leader implements RaftRole {
         return Optional.empty();
     }
 
-    void ownDiskHas(long index) {
+    void updateOwnMatchIndex(long index) {
         ownMatchIndex = Math.max(ownMatchIndex, index);
     }
 
     /** Returns the greatest index that is durable on a majority of the voters. */
-    long agreedIndex() {
-        var indexes = new long[voters];
+    long majorityIndex() {
+        var indexes = new long[voterCount];
         int next = 0;
-        if (votes) {
+        if (isVoter) {
             indexes[next++] = ownMatchIndex;
         }
         for (Progress peer : peers) {
-            if (peer.member().isVoter() && !peer.departed()) {
+            if (peer.member().isVoter() && !peer.isRemoved()) {
                 indexes[next++] = peer.countedIndex();
             }
         }
-        return Quorum.agreedIndex(indexes);
+        return Quorum.majorityIndex(indexes);
     }
 
     /**
@@ -101,28 +101,28 @@ final class Leader implements RaftRole {
      * connecting or reading its log. Stepping down earlier would not speed up the election, because the followers that
      * are in contact with this leader wait just as long.
      */
-    boolean hearsMajority(int ticks, long nowTick) {
-        int heard = votes ? 1 : 0;
+    boolean hasActiveMajority(int ticks, long nowTick) {
+        int active = isVoter ? 1 : 0;
         for (Progress peer : peers) {
-            int patienceTicks = peer.hasAnswered() ? ticks : 2 * ticks;
-            heard += peer.counts() && peer.activeWithin(patienceTicks, nowTick) ? 1 : 0;
+            int timeoutTicks = peer.hasAnswered() ? ticks : 2 * ticks;
+            active += peer.countsForQuorum() && peer.isActiveWithin(timeoutTicks, nowTick) ? 1 : 0;
         }
-        return Quorum.reached(heard, voters);
+        return Quorum.isMajority(active, voterCount);
     }
 
     /** Returns the responsive voter with the longest log, avoiding {@code avoided} if there is an alternative. */
-    Optional<Progress> best(Optional<NodeId> avoided, int ticks, long nowTick) {
+    Optional<Progress> bestTransferTarget(Optional<NodeId> avoided, int ticks, long nowTick) {
         Optional<Progress> best = Optional.empty();
         for (Progress peer : peers) {
-            boolean able = peer.counts()
-                    && peer.activeWithin(ticks, nowTick)
+            boolean eligible = peer.countsForQuorum()
+                    && peer.isActiveWithin(ticks, nowTick)
                     && peer.state() != Progress.State.REFUSING
                     && avoided.filter(peer.id()::equals).isEmpty();
-            if (able && (best.isEmpty() || peer.matchIndex() > best.get().matchIndex())) {
+            if (eligible && (best.isEmpty() || peer.matchIndex() > best.get().matchIndex())) {
                 best = Optional.of(peer);
             }
         }
-        return best.isEmpty() && avoided.isPresent() ? best(Optional.empty(), ticks, nowTick) : best;
+        return best.isEmpty() && avoided.isPresent() ? bestTransferTarget(Optional.empty(), ticks, nowTick) : best;
     }
 
     /** Returns the leadership transfer in progress, if any. */
@@ -131,14 +131,14 @@ final class Leader implements RaftRole {
     }
 
     /** Returns the target of the most recent leadership transfer. */
-    Optional<NodeId> lastTarget() {
-        return lastTarget;
+    Optional<NodeId> lastTransferTarget() {
+        return lastTransferTarget;
     }
 
-    void beginTransfer(Transfer begun) {
-        transfer = Optional.of(begun);
-        lastTarget = Optional.of(begun.to());
-        transferAskedTick = -1;
+    void beginTransfer(Transfer started) {
+        transfer = Optional.of(started);
+        lastTransferTarget = Optional.of(started.to());
+        timeoutNowSentTick = -1;
     }
 
     void endTransfer() {
@@ -149,10 +149,10 @@ final class Leader implements RaftRole {
      * Returns whether TimeoutNow must be sent to the transfer target, for the first time or again after {@code ticks}.
      */
     boolean isTimeoutNowDue(int ticks, long nowTick) {
-        return transferAskedTick < 0 || nowTick - transferAskedTick >= ticks;
+        return timeoutNowSentTick < 0 || nowTick - timeoutNowSentTick >= ticks;
     }
 
-    void askedTransfer(long nowTick) {
-        transferAskedTick = nowTick;
+    void onTimeoutNowSent(long nowTick) {
+        timeoutNowSentTick = nowTick;
     }
 }

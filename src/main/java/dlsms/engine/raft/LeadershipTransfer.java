@@ -9,11 +9,11 @@ import java.util.Optional;
 final class LeadershipTransfer {
 
     private final RaftState state;
-    private final StepOutput outbox;
+    private final StepOutput output;
 
-    LeadershipTransfer(RaftState state, StepOutput outbox) {
+    LeadershipTransfer(RaftState state, StepOutput output) {
         this.state = state;
-        this.outbox = outbox;
+        this.output = output;
     }
 
     /** Begins a transfer to a voter. A repeated request for the same target has no effect. */
@@ -34,7 +34,7 @@ final class LeadershipTransfer {
     void onTick() {
         if (state.role() instanceof Leader leader
                 && leader.transfer().isPresent()
-                && state.nowTick() >= leader.transfer().get().untilTick()) {
+                && state.nowTick() >= leader.transfer().get().deadlineTick()) {
             leader.endTransfer();
         }
     }
@@ -45,11 +45,11 @@ final class LeadershipTransfer {
             return;
         }
         if (mustStepDown(leader) || state.health() == DiskHealth.SICK) {
-            giveUp(leader);
+            resign(leader);
             return;
         }
         if (state.health() == DiskHealth.FULL && leader.transfer().isEmpty()) {
-            best(leader, leader.lastTarget()).ifPresent(peer -> begin(leader, peer.id()));
+            bestTarget(leader, leader.lastTransferTarget()).ifPresent(peer -> begin(leader, peer.id()));
         }
         sendTimeoutNow(leader);
     }
@@ -62,13 +62,14 @@ final class LeadershipTransfer {
     }
 
     // Steps down, and asks the most up-to-date voter, if any, to start an election.
-    private void giveUp(Leader leader) {
-        best(leader, Optional.empty()).ifPresent(peer -> outbox.send(peer.id(), new Message.TimeoutNow(state.term())));
+    private void resign(Leader leader) {
+        bestTarget(leader, Optional.empty())
+                .ifPresent(peer -> output.send(peer.id(), new Message.TimeoutNow(state.term())));
         state.stepDown();
     }
 
-    private Optional<Progress> best(Leader leader, Optional<NodeId> avoided) {
-        return leader.best(avoided, state.settings().electionTicks(), state.nowTick());
+    private Optional<Progress> bestTarget(Leader leader, Optional<NodeId> avoided) {
+        return leader.bestTransferTarget(avoided, state.settings().electionTicks(), state.nowTick());
     }
 
     // Sends TimeoutNow once the target has all entries, and repeats it with each heartbeat in case it is lost.
@@ -78,12 +79,12 @@ final class LeadershipTransfer {
             return;
         }
         NodeId to = leader.transfer().get().to();
-        boolean hasAll = leader.peer(to)
+        boolean isCaughtUp = leader.peer(to)
                 .filter(peer -> peer.countedIndex() == state.log().lastIndex())
                 .isPresent();
-        if (hasAll) {
-            outbox.send(to, new Message.TimeoutNow(state.term()));
-            leader.askedTransfer(state.nowTick());
+        if (isCaughtUp) {
+            output.send(to, new Message.TimeoutNow(state.term()));
+            leader.onTimeoutNowSent(state.nowTick());
         }
     }
 }

@@ -50,9 +50,9 @@ public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[]
     }
 
     /** Returns this entry with its rolling hash recomputed to follow {@code previousChain}. */
-    public LogEntry after(long previousChain) {
-        long chainHere = chain(previousChain, position, kind, stampMicros, command);
-        return chainHere == chain ? this : new LogEntry(position, kind, stampMicros, command, chainHere);
+    public LogEntry chainedAfter(long previousChain) {
+        long recomputed = chain(previousChain, position, kind, stampMicros, command);
+        return recomputed == chain ? this : new LogEntry(position, kind, stampMicros, command, recomputed);
     }
 
     private static long chain(long previousChain, LogPosition position, Kind kind, long stampMicros, byte[] command) {

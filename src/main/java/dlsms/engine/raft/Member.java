@@ -51,17 +51,17 @@ public record Member(NodeId id, String address, Role role, long disk) {
     }
 
     /** Returns a copy with another role. */
-    public Member as(Role other) {
+    public Member withRole(Role other) {
         return new Member(id, address, other, disk);
     }
 
     /** Returns a copy with another address. */
-    public Member at(String otherAddress) {
+    public Member withAddress(String otherAddress) {
         return new Member(id, otherAddress, role, disk);
     }
 
     /** Returns a copy with another disk. */
-    public Member on(long otherDisk) {
+    public Member withDisk(long otherDisk) {
         return new Member(id, address, role, otherDisk);
     }
 }

@@ -79,12 +79,12 @@ public final class Membership {
     /**
      * Returns whether {@code id} is a voter whose votes and acknowledgements count when they come from {@code disk}.
      */
-    public boolean countsFrom(NodeId id, long disk) {
-        return isVoter(id) && names(id, disk);
+    public boolean isVoterOnDisk(NodeId id, long disk) {
+        return isVoter(id) && isMemberOnDisk(id, disk);
     }
 
     /** Returns whether {@code id} is a member (in any role) and its recorded disk is {@code disk} or unknown. */
-    boolean names(NodeId id, long disk) {
+    boolean isMemberOnDisk(NodeId id, long disk) {
         Member member = members.get(id);
         return member != null && (member.disk() == 0 || member.disk() == disk);
     }
@@ -95,7 +95,7 @@ public final class Membership {
         for (NodeId id : ids) {
             count += voters.contains(id) ? 1 : 0;
         }
-        return Quorum.reached(count, voters.size());
+        return Quorum.isMajority(count, voters.size());
     }
 
     /** Returns a copy with {@code member} added, or replaced if its name exists. */

@@ -5,11 +5,11 @@ import java.util.regex.Pattern;
 /** The name of a member, fixed for the lifetime of its disk: 1 to 32 letters, digits, {@code -} or {@code _}. */
 public record NodeId(String value) implements Comparable<NodeId> {
 
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+    private static final Pattern PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
     /** @throws IllegalArgumentException if the string is not a valid node id */
     public NodeId {
-        if (!FORM.matcher(value).matches()) {
+        if (!PATTERN.matcher(value).matches()) {
             throw new IllegalArgumentException("a node id has 1 to 32 letters, digits, '-' or '_', not: " + value);
         }
     }

@@ -21,33 +21,33 @@ final class Progress {
         SNAPSHOT
     }
 
-    private record Sent(long lastIndex, long bytes) {}
+    private record InflightAppend(long lastIndex, long bytes) {}
 
     private static final long UNKNOWN = -1;
 
     private Member member; // as described by the current membership
-    private boolean departed; // removed from the membership, but still sent messages until it learns of its removal
-    private long departedTick = Long.MAX_VALUE;
+    private boolean isRemoved; // removed from the membership, but still sent messages until it learns of its removal
+    private long removalCommitTick = Long.MAX_VALUE;
     private long disk = UNKNOWN; // id of the disk from which the peer last answered
     // A new disk id is accepted only in an answer to this round or a later one; 0 if no such check is pending.
     private long diskRound;
     private State state = State.PROBING;
     private long matchIndex; // last index known to be durable on the peer's disk
     private long nextIndex; // the next entry to send; always greater than matchIndex
-    private boolean probeOwed = true; // the probe has not been sent yet
-    private boolean probeLikely = true; // the probe will probably match, so it may carry entries
-    private final ArrayDeque<Sent> inflight = new ArrayDeque<>();
+    private boolean probeDue = true; // the probe has not been sent yet
+    private boolean probeLikelyMatches = true; // the probe will probably match, so it may carry entries
+    private final ArrayDeque<InflightAppend> inflight = new ArrayDeque<>();
     private long inflightBytes;
-    private long heardTick;
+    private long lastResponseTick;
     private long sentCommitIndex;
     private long sentRound;
-    private boolean snapshotUnderWay;
-    private long snapshotTick; // no snapshot starts before this tick
+    private boolean snapshotInFlight;
+    private long nextSnapshotTick; // no snapshot starts before this tick
 
     Progress(Member member, long nextIndex, long nowTick) {
         this.member = member;
         this.nextIndex = nextIndex;
-        this.heardTick = nowTick;
+        this.lastResponseTick = nowTick;
     }
 
     NodeId id() {
@@ -81,19 +81,19 @@ final class Progress {
     }
 
     /** Updates the peer's description from the current membership. */
-    void becomes(Member named) {
-        member = named;
-        departed = false;
-        departedTick = Long.MAX_VALUE;
+    void updateMember(Member updated) {
+        member = updated;
+        isRemoved = false;
+        removalCommitTick = Long.MAX_VALUE;
     }
 
     /** Marks the peer as removed from the membership. */
-    void departs() {
-        departed = true;
+    void markRemoved() {
+        isRemoved = true;
     }
 
-    boolean departed() {
-        return departed;
+    boolean isRemoved() {
+        return isRemoved;
     }
 
     /**
@@ -101,18 +101,18 @@ final class Progress {
      * {@code index} is committed, or {@code ticks} have passed since the commit.
      */
     boolean mayBeDropped(long index, int ticks, long nowTick) {
-        departedTick = Math.min(departedTick, nowTick);
-        return (matchIndex >= index && sentCommitIndex >= index) || nowTick - departedTick >= ticks;
+        removalCommitTick = Math.min(removalCommitTick, nowTick);
+        return (matchIndex >= index && sentCommitIndex >= index) || nowTick - removalCommitTick >= ticks;
     }
 
     /** Returns whether the peer counts towards majorities: it is a voter and answers from its recorded disk. */
-    boolean counts() {
-        return !departed && member.isVoter() && (disk == UNKNOWN || member.disk() == 0 || member.disk() == disk);
+    boolean countsForQuorum() {
+        return !isRemoved && member.isVoter() && (disk == UNKNOWN || member.disk() == 0 || member.disk() == disk);
     }
 
     /** Returns the index that counts towards commits; 0 if this member doesn't count. */
     long countedIndex() {
-        return counts() ? matchIndex : 0;
+        return countsForQuorum() ? matchIndex : 0;
     }
 
     /**
@@ -123,10 +123,10 @@ final class Progress {
      * @param round the round that the answer echoes
      * @return false if the answer must be ignored until the disk id is confirmed
      */
-    boolean heard(long fromDisk, long round, Rounds rounds, long nowTick) {
+    boolean recordResponse(long fromDisk, long round, RoundCounter rounds, long nowTick) {
         long known = disk == UNKNOWN ? member.disk() : disk;
-        boolean other = known > 0 && known != fromDisk;
-        if (other && (diskRound == 0 || round < diskRound)) {
+        boolean isOtherDisk = known > 0 && known != fromDisk;
+        if (isOtherDisk && (diskRound == 0 || round < diskRound)) {
             diskRound = diskRound == 0 ? rounds.next() : diskRound;
             return false;
         }
@@ -136,23 +136,23 @@ final class Progress {
         }
         disk = fromDisk;
         diskRound = 0;
-        heardTick = nowTick;
+        lastResponseTick = nowTick;
         return true;
     }
 
-    boolean activeWithin(int ticks, long nowTick) {
-        return nowTick - heardTick < ticks;
+    boolean isActiveWithin(int ticks, long nowTick) {
+        return nowTick - lastResponseTick < ticks;
     }
 
     /** Returns whether an Append with entries may be sent now. */
     boolean mayCarryEntries(RaftSettings.Limits limits) {
         return switch (state) {
-            case PROBING -> probeOwed && probeLikely;
+            case PROBING -> probeDue && probeLikelyMatches;
             case REPLICATING ->
                 inflight.isEmpty()
                         || (inflight.size() < limits.inflightMessagesMax()
                                 && inflightBytes < limits.inflightBytesMax());
-            case REFUSING -> probeOwed;
+            case REFUSING -> probeDue;
             case LOADING, SNAPSHOT -> false;
         };
     }
@@ -160,7 +160,7 @@ final class Progress {
     /** Returns whether an empty Append is due: as a probe, to report the commit index, or for a read round. */
     boolean needsEmptyAppend(long commitIndex, long round) {
         return switch (state) {
-            case PROBING -> probeOwed || round > sentRound;
+            case PROBING -> probeDue || round > sentRound;
             case REPLICATING, LOADING, REFUSING ->
                 round > sentRound || Math.min(commitIndex, nextIndex - 1) > sentCommitIndex;
             case SNAPSHOT -> round > sentRound;
@@ -168,23 +168,23 @@ final class Progress {
     }
 
     /** Records that an Append with entries was sent. */
-    void sent(long lastIndex, long bytes, Message.Append append) {
+    void onEntriesSent(long lastIndex, long bytes, Message.Append append) {
         recordAppend(append);
         if (state == State.REPLICATING) {
             nextIndex = lastIndex + 1;
-            inflight.addLast(new Sent(lastIndex, bytes));
+            inflight.addLast(new InflightAppend(lastIndex, bytes));
             inflightBytes += bytes;
         }
     }
 
     /** Records that an Append was sent, with or without entries. */
     void recordAppend(Message.Append append) {
-        probeOwed = false;
-        sentCommitIndex = Math.max(sentCommitIndex, Math.min(append.leaderCommit(), coveredBy(append)));
+        probeDue = false;
+        sentCommitIndex = Math.max(sentCommitIndex, Math.min(append.leaderCommit(), lastIndexOf(append)));
         sentRound = Math.max(sentRound, append.round());
     }
 
-    private static long coveredBy(Message.Append append) {
+    private static long lastIndexOf(Message.Append append) {
         return append.previous().index() + append.entries().size();
     }
 
@@ -192,15 +192,15 @@ final class Progress {
      * Records that the peer's log is durable and matches up to {@code index}. The leader's log begins after {@code
      * baseIndex}.
      */
-    void matched(long index, long baseIndex) {
-        boolean takes = index >= nextIndex;
+    void onMatched(long index, long baseIndex) {
+        boolean acceptsEntries = index >= nextIndex;
         matchIndex = Math.max(matchIndex, index);
         while (!inflight.isEmpty() && inflight.peekFirst().lastIndex() <= index) {
             inflightBytes -= inflight.removeFirst().bytes();
         }
         boolean known = switch (state) {
             case PROBING -> index >= nextIndex - 1;
-            case REFUSING -> takes;
+            case REFUSING -> acceptsEntries;
             case SNAPSHOT -> matchIndex >= baseIndex;
             case REPLICATING, LOADING -> false;
         };
@@ -223,25 +223,25 @@ final class Progress {
     }
 
     /**
-     * Handles a current rejection by probing again at {@code agreeingIndex}. {@code likely} is true if the logs are
-     * known to have matched at that index when the peer answered.
+     * Handles a current rejection by probing again at {@code agreeingIndex}. {@code likelyMatches} is true if the logs
+     * are known to have matched at that index when the peer answered.
      */
-    void rejected(long rejectedIndex, long agreeingIndex, boolean likely) {
+    void onRejected(long rejectedIndex, long agreeingIndex, boolean likelyMatches) {
         if (state == State.PROBING && rejectedIndex == matchIndex) {
             matchIndex = Math.min(matchIndex, agreeingIndex); // a replaced disk loses acknowledged entries
         }
-        probeAfter(agreeingIndex, likely);
+        probeAfter(agreeingIndex, likelyMatches);
     }
 
     /** Probes again at {@code index}, or at matchIndex if that is later. */
-    void probeAfter(long index, boolean likely) {
-        goBackTo(State.PROBING, index);
-        probeOwed = true;
-        probeLikely = likely;
+    void probeAfter(long index, boolean likelyMatches) {
+        resetTo(State.PROBING, index);
+        probeDue = true;
+        probeLikelyMatches = likelyMatches;
         sentCommitIndex = 0;
     }
 
-    private void goBackTo(State next, long index) {
+    private void resetTo(State next, long index) {
         state = next;
         nextIndex = Math.max(index, matchIndex) + 1;
         inflight.clear();
@@ -249,61 +249,61 @@ final class Progress {
     }
 
     /** Records that the peer's log matches up to {@code index}, but that the peer refused the entries after it. */
-    void refused(long index) {
-        goBackTo(State.REFUSING, index);
-        probeOwed = false;
+    void onEntriesRefused(long index) {
+        resetTo(State.REFUSING, index);
+        probeDue = false;
     }
 
     /** Makes the next heartbeat retry the entries that the peer refused. */
     void retryEntries(boolean inMemory) {
         if (state == State.REFUSING) {
-            probeOwed = true;
+            probeDue = true;
             state = inMemory ? state : State.REPLICATING; // the entries must be read from the disk first
         }
     }
 
-    void loading() {
+    void startLoading() {
         state = State.LOADING;
     }
 
-    void loaded() {
+    void finishLoading() {
         state = State.REPLICATING;
     }
 
     /** Records that the peer needs a snapshot, because its next entries were compacted. */
-    void needsSnapshot() {
-        goBackTo(State.SNAPSHOT, nextIndex - 1);
-        snapshotTick = snapshotUnderWay ? 0 : snapshotTick;
-        snapshotUnderWay = false;
+    void requireSnapshot() {
+        resetTo(State.SNAPSHOT, nextIndex - 1);
+        nextSnapshotTick = snapshotInFlight ? 0 : nextSnapshotTick;
+        snapshotInFlight = false;
     }
 
     /** Returns whether a snapshot transfer should start now. After each transfer there is a delay before the next. */
     boolean mayBeginSnapshot(int electionTicks, long nowTick) {
         // The peer must first have answered in this term, so that it won't acknowledge the snapshot to an earlier
         // leader.
-        boolean waits = state == State.SNAPSHOT && !departed && disk != UNKNOWN;
-        return waits && nowTick >= snapshotTick && activeWithin(electionTicks, nowTick);
+        boolean awaitsSnapshot = state == State.SNAPSHOT && !isRemoved && disk != UNKNOWN;
+        return awaitsSnapshot && nowTick >= nextSnapshotTick && isActiveWithin(electionTicks, nowTick);
     }
 
-    /** Records that a snapshot was requested. If no result is reported by {@code againTick}, it is requested again. */
-    void snapshotBegins(long againTick) {
-        snapshotUnderWay = true;
-        snapshotTick = againTick;
+    /** Records that a snapshot was requested. If no result is reported by {@code retryTick}, it is requested again. */
+    void onSnapshotStarted(long retryTick) {
+        snapshotInFlight = true;
+        nextSnapshotTick = retryTick;
     }
 
     /**
      * Records that the snapshot transfer has completed or failed. The next transfer starts no earlier than {@code
      * nextTick}.
      */
-    void snapshotEnded(long nextTick) {
-        if (snapshotUnderWay) {
-            snapshotUnderWay = false;
-            snapshotTick = nextTick;
+    void onSnapshotEnded(long nextTick) {
+        if (snapshotInFlight) {
+            snapshotInFlight = false;
+            nextSnapshotTick = nextTick;
         }
     }
 
     RaftStatus.PeerStatus status(int electionTicks, long nowTick) {
-        boolean active = activeWithin(electionTicks, nowTick);
+        boolean active = isActiveWithin(electionTicks, nowTick);
         return new RaftStatus.PeerStatus(
                 id(), matchIndex, nextIndex, active, state.name().toLowerCase(Locale.ROOT));
     }

@@ -18,9 +18,9 @@ public sealed interface ProposalResult {
     record NotLeader(long ticket, Optional<NodeId> leader) implements ProposalResult {}
 
     /** The proposal was not appended, but may be tried again. */
-    record Busy(long ticket, Why why) implements ProposalResult {
+    record Busy(long ticket, Reason reason) implements ProposalResult {
 
-        public enum Why {
+        public enum Reason {
             /** {@link RaftSettings#uncommittedBytesMax} is reached. */
             UNCOMMITTED_BYTES,
             /** Leadership is being transferred. */
@@ -31,5 +31,5 @@ public sealed interface ProposalResult {
     }
 
     /** The membership change was refused. Nothing was appended. */
-    record Refused(long ticket, String why) implements ProposalResult {}
+    record Refused(long ticket, String reason) implements ProposalResult {}
 }

@@ -8,7 +8,7 @@ final class Quorum {
     private Quorum() {}
 
     /** Returns whether {@code count} is a majority of {@code members}. */
-    static boolean reached(int count, int members) {
+    static boolean isMajority(int count, int members) {
         return count > members / 2;
     }
 
@@ -16,7 +16,7 @@ final class Quorum {
      * Returns the greatest index that a majority has reached. {@code indexes} has one value for each member, and is
      * sorted in place.
      */
-    static long agreedIndex(long[] indexes) {
+    static long majorityIndex(long[] indexes) {
         Arrays.sort(indexes);
         return indexes[(indexes.length - 1) / 2];
     }

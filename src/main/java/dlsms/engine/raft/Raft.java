@@ -10,29 +10,29 @@ public final class Raft {
     private static final int FOLLOWER_SUFFIX_ENTRIES_MAX = 256;
 
     private final RaftState state;
-    private final StepOutput outbox = new StepOutput();
-    private final AppendHandler following;
+    private final StepOutput output = new StepOutput();
+    private final AppendHandler appendHandler;
     private final Replication replication;
-    private final MemberChanges changes;
-    private final LeadershipTransfer handover;
+    private final MemberChangeHandler memberChanges;
+    private final LeadershipTransfer leadershipTransfer;
     private final Election election;
     private final ReadIndex reads;
 
     /**
      * Starts as a follower with the recovered state, without a leader.
      *
-     * @param dice the only source of randomness: for election timeouts and the number of the first round
+     * @param random the only source of randomness: for election timeouts and the number of the first round
      * @throws IllegalArgumentException if the recovered parts don't form one log
      */
-    public Raft(RaftSettings settings, RecoveredState restored, RandomGenerator dice) {
-        state = new RaftState(settings, restored, outbox, dice);
-        following = new AppendHandler(state, outbox);
-        var rounds = new Rounds(dice);
-        replication = new Replication(state, outbox, rounds);
-        changes = new MemberChanges(state, outbox, replication);
-        handover = new LeadershipTransfer(state, outbox);
-        election = new Election(state, outbox, replication);
-        reads = new ReadIndex(state, outbox, following, rounds);
+    public Raft(RaftSettings settings, RecoveredState restored, RandomGenerator random) {
+        state = new RaftState(settings, restored, output, random);
+        appendHandler = new AppendHandler(state, output);
+        var rounds = new RoundCounter(random);
+        replication = new Replication(state, output, rounds);
+        memberChanges = new MemberChangeHandler(state, output, replication);
+        leadershipTransfer = new LeadershipTransfer(state, output);
+        election = new Election(state, output, replication);
+        reads = new ReadIndex(state, output, appendHandler, rounds);
     }
 
     /**
@@ -44,17 +44,17 @@ public final class Raft {
      */
     public Ready step(List<Input> inputs) {
         for (Input input : inputs) {
-            take(input);
+            handle(input);
         }
         replication.commit();
-        changes.flush();
+        memberChanges.flush();
         reads.flush();
         replication.flush();
-        handover.flush();
-        var ready = outbox.take(
-                state.takeHardState(), state.log().takeChanged(), state.log().takeCommitted());
+        leadershipTransfer.flush();
+        var ready = output.take(
+                state.takeHardState(), state.log().takeUnwritten(), state.log().takeCommitted());
         RaftSettings.Limits limits = state.settings().limits();
-        state.log().forget(limits.suffixBytesMax(), suffixEntriesMax(limits));
+        state.log().evict(limits.suffixBytesMax(), suffixEntriesMax(limits));
         return ready;
     }
 
@@ -66,19 +66,19 @@ public final class Raft {
                 : Math.min(limits.suffixEntriesMax(), FOLLOWER_SUFFIX_ENTRIES_MAX);
     }
 
-    private void take(Input input) {
+    private void handle(Input input) {
         switch (input) {
             case Input.Tick tick -> tick();
             case Input.Received received -> receive(received.from(), received.message());
             case Input.Propose proposal -> replication.onPropose(proposal);
             case Input.Read read -> reads.onRead(read.ticket());
-            case Input.Transfer transfer -> handover.onTransfer(transfer.to());
-            case Input.Loaded loaded -> replication.onLoaded(loaded.entries());
-            case Input.ChangeMembers change -> changes.onChange(change);
-            case Input.PeerLost lost -> state.lost(lost.peer());
-            case Input.DiskHealthIs health -> state.diskIs(health.health());
+            case Input.Transfer transfer -> leadershipTransfer.onTransfer(transfer.to());
+            case Input.EntriesLoaded loaded -> replication.onLoaded(loaded.entries());
+            case Input.ChangeMembers change -> memberChanges.onChange(change);
+            case Input.PeerLost lost -> state.onPeerLost(lost.peer());
+            case Input.DiskHealthChanged health -> state.setDiskHealth(health.health());
             case Input.Compacted compacted -> state.log().compactTo(compacted.base());
-            case Input.SnapshotReceived received -> following.onSnapshot(received.meta());
+            case Input.SnapshotReceived received -> appendHandler.onSnapshot(received.meta());
             case Input.SnapshotSent sent -> replication.onSnapshotSent(sent.to(), sent.arrived());
         }
     }
@@ -86,7 +86,7 @@ public final class Raft {
     private void tick() {
         state.tick();
         replication.onTick();
-        handover.onTick();
+        leadershipTransfer.onTick();
         election.onTick();
         reads.onTick();
     }
@@ -96,12 +96,12 @@ public final class Raft {
             return;
         }
         if (message.term() > state.term() && forcesTermUpdate(message)) {
-            state.adopt(message.term());
+            state.adoptTerm(message.term());
         }
         switch (message) {
             case Message.RequestVote request -> election.onRequestVote(from, request);
             case Message.Vote vote -> election.onVote(from, vote);
-            case Message.Append append -> following.onAppend(from, append);
+            case Message.Append append -> appendHandler.onAppend(from, append);
             case Message.Appended answer -> {
                 reads.confirm(from, roundOf(answer.term(), answer.round()), answer.disk());
                 replication.onAppended(from, answer);
@@ -112,7 +112,7 @@ public final class Raft {
             }
             case Message.ReadRequest request -> reads.onReadRequest(from, request);
             case Message.ReadGranted answer -> reads.onReadGranted(from, answer);
-            case Message.TimeoutNow handover -> election.onTimeoutNow(handover);
+            case Message.TimeoutNow timeoutNow -> election.onTimeoutNow(timeoutNow);
         }
     }
 
@@ -120,14 +120,16 @@ public final class Raft {
     // vote requests are accepted from any node (§6). Other messages must come from a member. A removed member may still
     // answer while the leader sends to it, but its term is never adopted.
     private boolean accepts(NodeId from, Message message) {
-        boolean speaks = message instanceof Message.Append || message instanceof Message.RequestVote;
-        if (speaks || from.equals(state.self()) || state.membership().contains(from)) {
+        boolean acceptedFromAnyNode = message instanceof Message.Append || message instanceof Message.RequestVote;
+        if (acceptedFromAnyNode
+                || from.equals(state.self())
+                || state.membership().contains(from)) {
             return true;
         }
-        boolean leads = state.leader().filter(from::equals).isPresent();
-        boolean sentTo =
+        boolean isFromLeader = state.leader().filter(from::equals).isPresent();
+        boolean isReplicationTarget =
                 state.role() instanceof Leader leader && leader.peer(from).isPresent();
-        return leads || (sentTo && message.term() <= state.term());
+        return isFromLeader || (isReplicationTarget && message.term() <= state.term());
     }
 
     // Returns whether a newer term in this message must be adopted. The rule is "If RPC request or response contains
@@ -142,7 +144,7 @@ public final class Raft {
             case Message.AppendRejected answer -> true;
             case Message.ReadRequest request -> true;
             case Message.ReadGranted answer -> true;
-            case Message.TimeoutNow handover -> true;
+            case Message.TimeoutNow timeoutNow -> true;
         };
     }
 
@@ -161,7 +163,7 @@ public final class Raft {
                 log.last(),
                 log.lastChain(),
                 log.commitIndex(),
-                Math.max(log.commitIndex(), following.heardCommitIndex()),
+                Math.max(log.commitIndex(), appendHandler.knownCommitIndex()),
                 log.base(),
                 state.membershipAt(),
                 peers());
@@ -182,7 +184,7 @@ public final class Raft {
         }
         List<RaftStatus.PeerStatus> peers = new ArrayList<>();
         for (Progress peer : leader.peers()) {
-            if (peer.departed()) {
+            if (peer.isRemoved()) {
                 continue;
             }
             peers.add(peer.status(state.settings().electionTicks(), state.nowTick()));

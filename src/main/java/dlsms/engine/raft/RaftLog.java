@@ -11,14 +11,14 @@ import java.util.List;
 final class RaftLog {
 
     private final TermRuns terms;
-    private final Memberships memberships;
+    private final MembershipHistory memberships;
     private LogBase base; // the position before the oldest entry on disk
     private final ArrayList<LogEntry> suffix;
-    private long forgottenIndex; // index of the entry before the in-memory suffix; at least the base index
-    private long forgottenChain; // rolling hash at forgottenIndex; 0 if unknown
+    private long evictedIndex; // index of the entry before the in-memory suffix; at least the base index
+    private long evictedChain; // rolling hash at evictedIndex; 0 if unknown
     private long commitIndex; // never decreases
-    private long handedOutIndex; // last entry that was returned for applying; at most commitIndex
-    private long changedFromIndex = Long.MAX_VALUE; // first index that must still be written to disk
+    private long deliveredIndex; // last entry that was returned for applying; at most commitIndex
+    private long firstUnwrittenIndex = Long.MAX_VALUE; // first index that must still be written to disk
     private long suffixBytes;
     private long uncommittedBytes;
     private List<LogEntry> lastSlice = List.of(); // cached, because all up-to-date followers get the same entries
@@ -27,23 +27,23 @@ final class RaftLog {
     RaftLog(Membership founders, RecoveredState restored) {
         base = restored.base();
         terms = new TermRuns(base.position(), restored.terms());
-        memberships = new Memberships(founders, restored.memberships());
+        memberships = new MembershipHistory(founders, restored.memberships());
         suffix = new ArrayList<>(restored.suffix());
-        forgottenIndex = suffix.isEmpty() ? base.index() : suffix.getFirst().index() - 1;
-        forgottenChain = forgottenIndex == base.index() ? base.chain() : 0;
+        evictedIndex = suffix.isEmpty() ? base.index() : suffix.getFirst().index() - 1;
+        evictedChain = evictedIndex == base.index() ? base.chain() : 0;
         commitIndex = restored.appliedIndex();
-        handedOutIndex = commitIndex;
-        check(restored);
+        deliveredIndex = commitIndex;
+        validate(restored);
         for (LogEntry entry : suffix) {
             suffixBytes += entry.size();
             uncommittedBytes += entry.index() > commitIndex ? entry.size() : 0;
         }
     }
 
-    private void check(RecoveredState restored) {
-        boolean gap = forgottenIndex > base.index() && forgottenIndex >= commitIndex;
-        if (lastIndex() < commitIndex || forgottenIndex < base.index() || commitIndex < base.index() || gap) {
-            throw new IllegalArgumentException("the restored entries " + (forgottenIndex + 1) + ".." + lastIndex()
+    private void validate(RecoveredState restored) {
+        boolean gap = evictedIndex > base.index() && evictedIndex >= commitIndex;
+        if (lastIndex() < commitIndex || evictedIndex < base.index() || commitIndex < base.index() || gap) {
+            throw new IllegalArgumentException("the restored entries " + (evictedIndex + 1) + ".." + lastIndex()
                     + " don't reach from " + base.position() + " to the applied one, " + commitIndex);
         }
         if (suffix.isEmpty() && !terms.last().equals(base.position())) {
@@ -55,14 +55,14 @@ final class RaftLog {
         }
         for (int i = 0; i < suffix.size(); i++) {
             LogPosition position = suffix.get(i).position();
-            if (position.index() != forgottenIndex + 1 + i || terms.termAt(position.index()) != position.term()) {
+            if (position.index() != evictedIndex + 1 + i || terms.termAt(position.index()) != position.term()) {
                 throw new IllegalArgumentException("the restored entries have a gap or another term at " + position);
             }
         }
     }
 
     long lastIndex() {
-        return forgottenIndex + suffix.size();
+        return evictedIndex + suffix.size();
     }
 
     LogPosition last() {
@@ -82,7 +82,7 @@ final class RaftLog {
      * Returns whether the entry at {@code index} was compacted. Such an entry is committed, so it matches every
      * leader's log.
      */
-    boolean compacted(long index) {
+    boolean isCompacted(long index) {
         return index < base.index();
     }
 
@@ -102,7 +102,7 @@ final class RaftLog {
 
     /** Returns the newest membership that is known to be committed. */
     Membership committedMembership() {
-        return memberships.upTo(commitIndex);
+        return memberships.effectiveAt(commitIndex);
     }
 
     /**
@@ -110,30 +110,30 @@ final class RaftLog {
      * §5.3).
      */
     boolean contains(LogPosition position) {
-        return !compacted(position.index())
+        return !isCompacted(position.index())
                 && position.index() <= lastIndex()
                 && termAt(position.index()) == position.term();
     }
 
     /** Returns the term of an entry in the log; 0 at index 0. */
     long termAt(long index) {
-        return holds(index) ? at(index).term() : terms.termAt(index);
+        return isInMemory(index) ? entryAt(index).term() : terms.termAt(index);
     }
 
     /** Returns the position of an entry in the log. */
     LogPosition positionAt(long index) {
-        return holds(index) ? at(index).position() : new LogPosition(terms.termAt(index), index);
+        return isInMemory(index) ? entryAt(index).position() : new LogPosition(terms.termAt(index), index);
     }
 
     /** Returns the rolling hash up to {@code index}; 0 if it isn't in memory, and before the first entry. */
     long chainAt(long index) {
-        if (holds(index)) {
-            return at(index).chain();
+        if (isInMemory(index)) {
+            return entryAt(index).chain();
         }
         if (index == base.index()) {
             return base.chain();
         }
-        return index == forgottenIndex ? forgottenChain : 0;
+        return index == evictedIndex ? evictedChain : 0;
     }
 
     /**
@@ -145,12 +145,12 @@ final class RaftLog {
     }
 
     /** Returns whether the entry at {@code index} is in memory. */
-    boolean holds(long index) {
-        return index > forgottenIndex && index <= lastIndex();
+    boolean isInMemory(long index) {
+        return index > evictedIndex && index <= lastIndex();
     }
 
-    private LogEntry at(long index) {
-        return suffix.get((int) (index - forgottenIndex - 1));
+    private LogEntry entryAt(long index) {
+        return suffix.get((int) (index - evictedIndex - 1));
     }
 
     /**
@@ -161,7 +161,7 @@ final class RaftLog {
         if (!lastSlice.isEmpty() && lastSlice.getFirst().index() == fromIndex) {
             return lastSlice;
         }
-        int from = (int) (fromIndex - forgottenIndex - 1);
+        int from = (int) (fromIndex - evictedIndex - 1);
         int to = from + 1;
         long bytes = suffix.get(from).size();
         while (to < suffix.size() && bytes + suffix.get(to).size() <= bytesMax) {
@@ -174,7 +174,7 @@ final class RaftLog {
 
     /** Appends an entry, recomputing its rolling hash for this log. */
     void append(LogEntry entry) {
-        var chained = entry.after(lastChain());
+        var chained = entry.chainedAfter(lastChain());
         suffix.add(chained);
         terms.append(chained.position());
         if (chained.kind() == LogEntry.Kind.MEMBERS) {
@@ -182,7 +182,7 @@ final class RaftLog {
         }
         suffixBytes += chained.size();
         uncommittedBytes += chained.size();
-        changed(chained.index());
+        markUnwritten(chained.index());
     }
 
     /**
@@ -190,24 +190,24 @@ final class RaftLog {
      *
      * @throws IllegalStateException if a committed entry would be removed
      */
-    void cutFrom(long index) {
+    void truncateFrom(long index) {
         if (index <= commitIndex) {
             throw new IllegalStateException(
                     "a leader's entry conflicts at " + index + ", but " + commitIndex + " is committed here");
         }
-        List<LogEntry> tail = suffix.subList((int) (index - forgottenIndex - 1), suffix.size());
+        List<LogEntry> tail = suffix.subList((int) (index - evictedIndex - 1), suffix.size());
         for (LogEntry entry : tail) {
             suffixBytes -= entry.size();
             uncommittedBytes -= entry.size();
         }
         tail.clear();
-        terms.cutFrom(index);
-        memberships.cutFrom(index);
-        changed(index);
+        terms.truncateFrom(index);
+        memberships.truncateFrom(index);
+        markUnwritten(index);
     }
 
-    private void changed(long index) {
-        changedFromIndex = Math.min(changedFromIndex, index);
+    private void markUnwritten(long index) {
+        firstUnwrittenIndex = Math.min(firstUnwrittenIndex, index);
         lastSlice = List.of();
     }
 
@@ -215,55 +215,55 @@ final class RaftLog {
     void commitTo(long index) {
         while (commitIndex < index) {
             commitIndex++;
-            uncommittedBytes -= at(commitIndex).size();
+            uncommittedBytes -= entryAt(commitIndex).size();
         }
     }
 
     /** Returns the entries that changed since the last call and must be made durable. */
-    List<LogEntry> takeChanged() {
-        if (changedFromIndex == Long.MAX_VALUE) {
+    List<LogEntry> takeUnwritten() {
+        if (firstUnwrittenIndex == Long.MAX_VALUE) {
             return List.of();
         }
-        List<LogEntry> changed = copy(changedFromIndex, lastIndex());
-        changedFromIndex = Long.MAX_VALUE;
+        List<LogEntry> changed = copy(firstUnwrittenIndex, lastIndex());
+        firstUnwrittenIndex = Long.MAX_VALUE;
         return changed;
     }
 
     /** Returns the entries that were committed since the last call and must be applied. */
     List<LogEntry> takeCommitted() {
-        if (handedOutIndex == commitIndex) {
+        if (deliveredIndex == commitIndex) {
             return List.of();
         }
-        List<LogEntry> committed = copy(handedOutIndex + 1, commitIndex);
-        handedOutIndex = commitIndex;
+        List<LogEntry> committed = copy(deliveredIndex + 1, commitIndex);
+        deliveredIndex = commitIndex;
         return committed;
     }
 
     private List<LogEntry> copy(long from, long to) {
-        return List.copyOf(suffix.subList((int) (from - forgottenIndex - 1), (int) (to - forgottenIndex)));
+        return List.copyOf(suffix.subList((int) (from - evictedIndex - 1), (int) (to - evictedIndex)));
     }
 
     /**
      * Evicts the oldest applied entries from memory if they exceed {@code entriesMax} or {@code bytesMax}. Evicts down
      * to three quarters of the limit, so that the remaining entries are rarely shifted.
      */
-    void forget(long bytesMax, int entriesMax) {
+    void evict(long bytesMax, int entriesMax) {
         if (!exceeds(bytesMax, entriesMax)) {
             return;
         }
         int count = 0;
-        while (exceeds(bytesMax - bytesMax / 4, entriesMax - entriesMax / 4) && forgottenIndex + 1 < handedOutIndex) {
+        while (exceeds(bytesMax - bytesMax / 4, entriesMax - entriesMax / 4) && evictedIndex + 1 < deliveredIndex) {
             LogEntry oldest = suffix.get(count);
             suffixBytes -= oldest.size();
-            forgottenChain = oldest.chain();
-            forgottenIndex++;
+            evictedChain = oldest.chain();
+            evictedIndex++;
             count++;
         }
         suffix.subList(0, count).clear();
     }
 
     private boolean exceeds(long bytesMax, int entriesMax) {
-        return suffixBytes - uncommittedBytes > bytesMax || handedOutIndex - forgottenIndex > entriesMax;
+        return suffixBytes - uncommittedBytes > bytesMax || deliveredIndex - evictedIndex > entriesMax;
     }
 
     /**
@@ -276,21 +276,21 @@ final class RaftLog {
         if (newer.index() <= base.index()) {
             return;
         }
-        if (newer.index() > handedOutIndex || !contains(newer.position())) {
+        if (newer.index() > deliveredIndex || !contains(newer.position())) {
             throw new IllegalArgumentException(
-                    "compacted to " + newer.position() + ", but applied is " + positionAt(handedOutIndex));
+                    "compacted to " + newer.position() + ", but applied is " + positionAt(deliveredIndex));
         }
         base = newer;
-        terms.startAfter(newer.position());
-        memberships.startAfter(newer.index());
-        if (newer.index() > forgottenIndex) {
-            List<LogEntry> gone = suffix.subList(0, (int) (newer.index() - forgottenIndex));
-            for (LogEntry entry : gone) {
+        terms.compactTo(newer.position());
+        memberships.compactTo(newer.index());
+        if (newer.index() > evictedIndex) {
+            List<LogEntry> removed = suffix.subList(0, (int) (newer.index() - evictedIndex));
+            for (LogEntry entry : removed) {
                 suffixBytes -= entry.size();
             }
-            gone.clear();
-            forgottenIndex = newer.index();
-            forgottenChain = newer.chain();
+            removed.clear();
+            evictedIndex = newer.index();
+            evictedChain = newer.chain();
             lastSlice = List.of();
         }
     }
@@ -298,16 +298,16 @@ final class RaftLog {
     /** Replaces the whole log by a snapshot, because the log has another history or ends before the snapshot (§7). */
     void install(SnapshotMeta meta) {
         base = meta.base();
-        terms.restartAfter(base.position());
-        memberships.restartWith(meta.membership());
+        terms.resetTo(base.position());
+        memberships.resetTo(meta.membership());
         suffix.clear();
         suffixBytes = 0;
         uncommittedBytes = 0;
-        forgottenIndex = base.index();
-        forgottenChain = base.chain();
+        evictedIndex = base.index();
+        evictedChain = base.chain();
         commitIndex = base.index();
-        handedOutIndex = base.index();
-        changedFromIndex = Long.MAX_VALUE;
+        deliveredIndex = base.index();
+        firstUnwrittenIndex = Long.MAX_VALUE;
         lastSlice = List.of();
     }
 }

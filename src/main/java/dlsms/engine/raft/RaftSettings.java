@@ -28,10 +28,10 @@ public record RaftSettings(
      * @throws IllegalArgumentException if the node is not a founder, or the ticks are invalid
      */
     public RaftSettings(NodeId self, SortedSet<NodeId> members, int electionTicks, int heartbeatTicks, Limits limits) {
-        this(self, 0, Membership.ofVoters(with(self, members)), electionTicks, heartbeatTicks, limits);
+        this(self, 0, Membership.ofVoters(requireMember(self, members)), electionTicks, heartbeatTicks, limits);
     }
 
-    private static SortedSet<NodeId> with(NodeId self, SortedSet<NodeId> members) {
+    private static SortedSet<NodeId> requireMember(NodeId self, SortedSet<NodeId> members) {
         if (!members.contains(self)) {
             throw new IllegalArgumentException("node " + self + " is not among the members " + members);
         }

@@ -15,8 +15,8 @@ final class RaftState {
 
     private final RaftSettings settings;
     private final RaftLog log;
-    private final StepOutput outbox;
-    private final RandomGenerator dice;
+    private final StepOutput output;
+    private final RandomGenerator random;
     private HardState hardState; // the term never decreases, and the vote never changes within a term
     private boolean hardStateChanged;
     private RaftRole role = new RaftRole.Follower(Optional.empty());
@@ -26,15 +26,15 @@ final class RaftState {
     private int timeoutTicks;
     private long shortTimeoutsUntilTick; // this node uses short election timeouts until this tick
     private DiskHealth health = DiskHealth.GOOD;
-    private boolean letOthersTry; // a timeout has passed in which a healthier node could have been elected
+    private boolean othersHadChance; // a timeout has passed in which a healthier node could have been elected
     // Whether, since the last contact with a leader, a candidate with an outdated log has asked for this node's vote.
-    private boolean needed;
+    private boolean voteNeeded;
 
-    RaftState(RaftSettings settings, RecoveredState restored, StepOutput outbox, RandomGenerator dice) {
+    RaftState(RaftSettings settings, RecoveredState restored, StepOutput output, RandomGenerator random) {
         this.settings = settings;
         this.log = new RaftLog(settings.founders(), restored);
-        this.outbox = outbox;
-        this.dice = dice;
+        this.output = output;
+        this.random = random;
         this.hardState = restored.hardState();
         boolean snapshotOnly = log.last().equals(log.base().position());
         if (log.last().term() > hardState.term() && snapshotOnly) {
@@ -47,7 +47,7 @@ final class RaftState {
             throw new IllegalArgumentException(
                     "the restored log ends at " + log.last() + ", later than the restored term " + hardState.term());
         }
-        drawTimeout(false);
+        randomizeTimeout(false);
     }
 
     RaftSettings settings() {
@@ -73,7 +73,7 @@ final class RaftState {
 
     /** Returns whether this node is a voter and has the disk that the membership records. */
     boolean isVoter() {
-        return membership().countsFrom(self(), settings.disk());
+        return membership().isVoterOnDisk(self(), settings.disk());
     }
 
     /**
@@ -83,7 +83,7 @@ final class RaftState {
     boolean mayCampaign() {
         return switch (health) {
             case GOOD -> mayLead();
-            case FULL -> mayLead() && letOthersTry;
+            case FULL -> mayLead() && othersHadChance;
             case SICK -> false;
         };
     }
@@ -103,22 +103,24 @@ final class RaftState {
             return isVoter();
         }
         Membership committed = log.committedMembership();
-        return committed.countsFrom(self(), settings.disk())
-                || needed && (membership().names(self(), settings.disk()) || committed.names(self(), settings.disk()));
+        return committed.isVoterOnDisk(self(), settings.disk())
+                || voteNeeded
+                        && (membership().isMemberOnDisk(self(), settings.disk())
+                                || committed.isMemberOnDisk(self(), settings.disk()));
     }
 
     /** Records that a candidate needs this node's vote but can't get it, because the candidate's log is behind. */
-    void markNeeded() {
-        needed = true;
+    void markVoteNeeded() {
+        voteNeeded = true;
     }
 
     DiskHealth health() {
         return health;
     }
 
-    void diskIs(DiskHealth now) {
+    void setDiskHealth(DiskHealth now) {
         health = now;
-        letOthersTry = false;
+        othersHadChance = false;
     }
 
     long term() {
@@ -155,7 +157,7 @@ final class RaftState {
      * Returns whether this node is the leader, or has heard from the leader within the minimum election timeout. If so,
      * it grants no votes (T§4.2.3).
      */
-    boolean hearsLeader() {
+    boolean hasLiveLeader() {
         return switch (role) {
             case RaftRole.Follower(Optional<NodeId> leader) ->
                 leader.isPresent() && nowTick - timerStartTick < settings.electionTicks();
@@ -177,54 +179,54 @@ final class RaftState {
      * Returns whether the election timeout has passed since this node last heard from a leader, voted or changed its
      * role.
      */
-    boolean timedOut() {
+    boolean hasTimedOut() {
         return nowTick - timerStartTick >= timeoutTicks;
     }
 
     /** Adopts a newer term, whose leader is not known yet (§5.1). */
-    void adopt(long newerTerm) {
+    void adoptTerm(long newerTerm) {
         if (newerTerm <= term()) {
             throw new IllegalStateException("term " + newerTerm + " is not later than " + term());
         }
-        begin(newerTerm, Optional.empty());
-        follow(Optional.empty());
+        beginTerm(newerTerm, Optional.empty());
+        becomeFollower(Optional.empty());
     }
 
     /** Handles a message from the leader of this term. */
-    void heardLeader(NodeId leader) {
-        letOthersTry = false;
-        needed = false;
+    void onLeaderContact(NodeId leader) {
+        othersHadChance = false;
+        voteNeeded = false;
         if (usesShortTimeouts()) {
             shortTimeoutsUntilTick = 0; // the leader that was presumed dead is alive
-            drawTimeout(false);
+            randomizeTimeout(false);
         }
         switch (role) {
             case RaftRole.Follower(Optional<NodeId> known) -> {
                 if (known.isEmpty()) {
-                    follow(Optional.of(leader));
+                    becomeFollower(Optional.of(leader));
                 } else if (!known.get().equals(leader)) {
-                    throw new IllegalStateException(twoLeaders(known.get(), leader));
+                    throw new IllegalStateException(twoLeadersMessage(known.get(), leader));
                 }
             }
-            case RaftRole.PreCandidate candidate -> follow(Optional.of(leader));
-            case RaftRole.Candidate candidate -> follow(Optional.of(leader));
-            case Leader itself -> throw new IllegalStateException(twoLeaders(self(), leader));
+            case RaftRole.PreCandidate candidate -> becomeFollower(Optional.of(leader));
+            case RaftRole.Candidate candidate -> becomeFollower(Optional.of(leader));
+            case Leader itself -> throw new IllegalStateException(twoLeadersMessage(self(), leader));
         }
         timerStartTick = nowTick;
     }
 
-    private String twoLeaders(NodeId one, NodeId other) {
+    private String twoLeadersMessage(NodeId one, NodeId other) {
         return "two leaders in term " + term() + ": " + one + " and " + other;
     }
 
     /** Becomes a follower in the same term. A leader does so if no majority answers (T§6.2). */
     void stepDown() {
-        follow(Optional.empty());
+        becomeFollower(Optional.empty());
     }
 
     /** Forgets the leader after a timeout and waits for a new leader. Used when this node may not campaign. */
     void waitForLeader() {
-        letOthersTry = !usesShortTimeouts();
+        othersHadChance = !usesShortTimeouts();
         if (leader().isPresent() || !(role instanceof RaftRole.Follower)) {
             become(new RaftRole.Follower(Optional.empty()));
         }
@@ -237,19 +239,19 @@ final class RaftState {
      * Voters that are still connected to the leader ignore these candidates, so a single bad link doesn't depose a
      * leader.
      */
-    void lost(NodeId peer) {
+    void onPeerLost(NodeId peer) {
         if (role instanceof RaftRole.Follower(Optional<NodeId> leader)
                 && leader.filter(peer::equals).isPresent()) {
             shortTimeoutsUntilTick = nowTick + settings.electionTicks();
             become(new RaftRole.Follower(Optional.empty()));
             timerStartTick = nowTick;
-            timeoutTicks = 1 + CAMPAIGN_STAGGER_TICKS * placesAfter(peer);
+            timeoutTicks = 1 + CAMPAIGN_STAGGER_TICKS * campaignRank(peer);
         }
     }
 
     // Returns this node's place in the campaign order. All nodes notice a lost leader at the same time, so with random
     // timeouts two of four would often campaign at once and split the vote.
-    private int placesAfter(NodeId lost) {
+    private int campaignRank(NodeId lost) {
         List<NodeId> voters = List.copyOf(membership().voters());
         int distance = voters.indexOf(self()) - voters.indexOf(lost);
         return Math.floorMod(distance - 1, voters.size());
@@ -270,7 +272,7 @@ final class RaftState {
         }
         timerStartTick = nowTick;
         if (usesShortTimeouts()) {
-            drawTimeout(true);
+            randomizeTimeout(true);
         }
     }
 
@@ -284,7 +286,7 @@ final class RaftState {
 
     /** Begins the next term and votes for itself (§5.2). */
     void becomeCandidate() {
-        begin(term() + 1, Optional.of(self()));
+        beginTerm(term() + 1, Optional.of(self()));
         become(new RaftRole.Candidate(new TreeSet<>()));
         restartTimer();
     }
@@ -297,24 +299,24 @@ final class RaftState {
         if (!mayLead()) {
             throw new IllegalStateException(self() + " was elected, but is no voter on its disk: " + membership());
         }
-        needed = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
+        voteNeeded = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
         var leader = new Leader(self(), log.lastIndex() + 1);
-        leader.lead(membership(), log.lastIndex() + 1, nowTick);
+        leader.applyMembership(membership(), log.lastIndex() + 1, nowTick);
         shortTimeoutsUntilTick = 0;
-        letOthersTry = false;
+        othersHadChance = false;
         become(leader);
         return leader;
     }
 
-    private void begin(long newerTerm, Optional<NodeId> vote) {
+    private void beginTerm(long newerTerm, Optional<NodeId> vote) {
         hardState = new HardState(newerTerm, vote);
         hardStateChanged = true;
-        outbox.withdrawPromises();
+        output.dropMessagesAfterWrite();
     }
 
     // Becomes a follower. A node that is already a follower keeps its election timer; otherwise candidates with a short
     // log could prevent it from ever campaigning.
-    private void follow(Optional<NodeId> leader) {
+    private void becomeFollower(Optional<NodeId> leader) {
         boolean wasFollower = role instanceof RaftRole.Follower;
         become(new RaftRole.Follower(leader));
         if (!wasFollower) {
@@ -329,19 +331,19 @@ final class RaftState {
 
     private void restartTimer() {
         timerStartTick = nowTick;
-        drawTimeout(role instanceof RaftRole.Candidate);
+        randomizeTimeout(role instanceof RaftRole.Candidate);
     }
 
     // Picks a random election timeout for each campaign (§9.3). A sole voter need not wait. A node that lost its leader
     // uses short timeouts; they are a little longer after it has voted or campaigned, because an election takes two
     // writes and two messages.
-    private void drawTimeout(boolean electing) {
+    private void randomizeTimeout(boolean electing) {
         if (membership().voters().size() == 1 && isVoter()) {
             timeoutTicks = 1;
         } else if (usesShortTimeouts()) {
-            timeoutTicks = (electing ? SHORT_TIMEOUT_TICKS : 0) + 1 + dice.nextInt(SHORT_TIMEOUT_TICKS);
+            timeoutTicks = (electing ? SHORT_TIMEOUT_TICKS : 0) + 1 + random.nextInt(SHORT_TIMEOUT_TICKS);
         } else {
-            timeoutTicks = settings.electionTicks() + dice.nextInt(settings.electionTicks());
+            timeoutTicks = settings.electionTicks() + random.nextInt(settings.electionTicks());
         }
     }
 

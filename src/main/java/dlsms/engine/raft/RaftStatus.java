@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The status of a node after a step, for operators, health checks and the routing of proposals.
  *
- * @param heardCommitIndex the greatest commit index that this node has reached or that a leader has reported; the
+ * @param knownCommitIndex the greatest commit index that this node has reached or that a leader has reported; the
  *     difference from {@code commitIndex} is the node's lag
  * @param base the position before the oldest entry of the log
  * @param membership the newest membership in the log, committed or not
@@ -19,7 +19,7 @@ public record RaftStatus(
         LogPosition last,
         long lastChain,
         long commitIndex,
-        long heardCommitIndex,
+        long knownCommitIndex,
         LogBase base,
         MembershipAt membership,
         List<PeerStatus> peers) {

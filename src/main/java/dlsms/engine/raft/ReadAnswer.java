@@ -7,7 +7,7 @@ public sealed interface ReadAnswer {
     long ticket();
 
     /** The read is linearizable if it is served from the state at {@code index} or later. */
-    record At(long ticket, long index) implements ReadAnswer {}
+    record Confirmed(long ticket, long index) implements ReadAnswer {}
 
     /** No leader confirmed the read; it may be tried again. */
     record Failed(long ticket) implements ReadAnswer {}

@@ -19,28 +19,28 @@ import java.util.TreeSet;
 final class ReadIndex {
 
     private final RaftState state;
-    private final StepOutput outbox;
-    private final AppendHandler following;
-    private final Rounds rounds;
+    private final StepOutput output;
+    private final AppendHandler appendHandler;
+    private final RoundCounter rounds;
 
     private List<Long> waiting = new ArrayList<>(); // reads that are not yet part of a round or batch
     private long waitingSinceTick;
-    private List<Long> asked = new ArrayList<>(); // reads in the current round (leader) or batch (follower)
-    private long askedSinceTick;
-    private long number; // number of the current round or batch; 0 if there is none
+    private List<Long> inFlight = new ArrayList<>(); // reads in the current round (leader) or batch (follower)
+    private long roundStartTick;
+    private long currentRound; // number of the current round or batch; 0 if there is none
     private long roleEpoch; // the epoch in which the round or batch began; a later epoch invalidates it
 
     // Leader only: the followers that requested an index, with their batch numbers, and the members that confirmed the
     // round.
-    private SortedMap<NodeId, Long> askersWaiting = new TreeMap<>();
-    private SortedMap<NodeId, Long> askers = new TreeMap<>();
+    private SortedMap<NodeId, Long> waitingFollowers = new TreeMap<>();
+    private SortedMap<NodeId, Long> inFlightFollowers = new TreeMap<>();
     private final SortedSet<NodeId> confirmedBy = new TreeSet<>();
     private long roundIndex;
 
-    ReadIndex(RaftState state, StepOutput outbox, AppendHandler following, Rounds rounds) {
+    ReadIndex(RaftState state, StepOutput output, AppendHandler appendHandler, RoundCounter rounds) {
         this.state = state;
-        this.outbox = outbox;
-        this.following = following;
+        this.output = output;
+        this.appendHandler = appendHandler;
         this.rounds = rounds;
     }
 
@@ -59,9 +59,9 @@ final class ReadIndex {
         if (state.role() instanceof Leader
                 && request.term() == state.term()
                 && state.membership().contains(follower)) {
-            Long inRound = askers.get(follower);
+            Long inRound = inFlightFollowers.get(follower);
             if (inRound == null || inRound != request.round()) {
-                askersWaiting.put(follower, request.round());
+                waitingFollowers.put(follower, request.round());
             }
         }
     }
@@ -69,9 +69,11 @@ final class ReadIndex {
     /** Handles the leader's answer to this follower's batch. */
     void onReadGranted(NodeId leader, ReadGranted answer) {
         dropIfEpochChanged();
-        boolean fits = answer.round() == number && answer.term() == state.term();
-        if (number != 0 && fits && state.leader().filter(leader::equals).isPresent()) {
-            following.learnCommit(answer.index());
+        boolean matches = answer.round() == currentRound && answer.term() == state.term();
+        if (currentRound != 0
+                && matches
+                && state.leader().filter(leader::equals).isPresent()) {
+            appendHandler.learnCommit(answer.index());
             grant(answer.index());
         }
     }
@@ -83,8 +85,8 @@ final class ReadIndex {
      */
     void confirm(NodeId follower, long round, long disk) {
         dropIfEpochChanged();
-        boolean asked = number != 0 && round >= number && state.role() instanceof Leader;
-        if (asked && state.membership().countsFrom(follower, disk)) {
+        boolean answersCurrentRound = currentRound != 0 && round >= currentRound && state.role() instanceof Leader;
+        if (answersCurrentRound && state.membership().isVoterOnDisk(follower, disk)) {
             confirmedBy.add(follower);
             grantIfConfirmed();
         }
@@ -94,45 +96,46 @@ final class ReadIndex {
         if (!state.membership().hasQuorum(confirmedBy)) {
             return;
         }
-        askers.forEach((follower, batch) -> outbox.send(follower, new ReadGranted(state.term(), batch, roundIndex)));
-        askers.clear();
+        inFlightFollowers.forEach(
+                (follower, batch) -> output.send(follower, new ReadGranted(state.term(), batch, roundIndex)));
+        inFlightFollowers.clear();
         grant(roundIndex);
     }
 
     private void grant(long index) {
-        for (long ticket : asked) {
-            outbox.answer(new ReadAnswer.At(ticket, index));
+        for (long ticket : inFlight) {
+            output.addReadAnswer(new ReadAnswer.Confirmed(ticket, index));
         }
-        asked.clear();
-        number = 0;
+        inFlight.clear();
+        currentRound = 0;
     }
 
     /** Retries lost requests, and fails reads that have timed out. */
     void onTick() {
         dropIfEpochChanged();
-        int patienceTicks = 2 * state.settings().electionTicks();
-        if (!waiting.isEmpty() && state.nowTick() - waitingSinceTick >= patienceTicks) {
+        int timeoutTicks = 2 * state.settings().electionTicks();
+        if (!waiting.isEmpty() && state.nowTick() - waitingSinceTick >= timeoutTicks) {
             fail(waiting);
         }
-        if (number == 0) {
+        if (currentRound == 0) {
             return;
         }
-        long askedTicks = state.nowTick() - askedSinceTick;
-        if (askedTicks >= patienceTicks) {
-            failAsked();
-        } else if (askedTicks % state.settings().heartbeatTicks() == 0 && state.role() instanceof RaftRole.Follower) {
+        long elapsedTicks = state.nowTick() - roundStartTick;
+        if (elapsedTicks >= timeoutTicks) {
+            failInFlight();
+        } else if (elapsedTicks % state.settings().heartbeatTicks() == 0 && state.role() instanceof RaftRole.Follower) {
             sendRequest();
         }
     }
 
     private void sendRequest() {
-        state.leader().ifPresent(leader -> outbox.send(leader, new ReadRequest(state.term(), number)));
+        state.leader().ifPresent(leader -> output.send(leader, new ReadRequest(state.term(), currentRound)));
     }
 
     /** Runs at the end of a step. Starts the next round or batch if none is under way. */
     void flush() {
         dropIfEpochChanged();
-        if (number != 0) {
+        if (currentRound != 0) {
             return;
         }
         switch (state.role()) {
@@ -151,13 +154,13 @@ final class ReadIndex {
     // Starts a confirmation round, but only once an entry of the leader's own term is committed. Before that, the
     // leader may not know the newest commit index (§8).
     private void beginRound(Leader leader) {
-        boolean nobodyWaits = waiting.isEmpty() && askersWaiting.isEmpty();
+        boolean nobodyWaits = waiting.isEmpty() && waitingFollowers.isEmpty();
         if (nobodyWaits || state.log().commitIndex() < leader.firstIndex()) {
             return;
         }
         begin();
-        askers = askersWaiting;
-        askersWaiting = new TreeMap<>();
+        inFlightFollowers = waitingFollowers;
+        waitingFollowers = new TreeMap<>();
         confirmedBy.clear();
         confirmedBy.add(state.self()); // counts only if this node is a voter
         roundIndex = state.log().commitIndex();
@@ -165,29 +168,29 @@ final class ReadIndex {
     }
 
     private void begin() {
-        asked = waiting;
+        inFlight = waiting;
         waiting = new ArrayList<>();
-        number = rounds.next();
-        askedSinceTick = state.nowTick();
+        currentRound = rounds.next();
+        roundStartTick = state.nowTick();
     }
 
     private void dropIfEpochChanged() {
         if (roleEpoch != state.roleEpoch()) {
             roleEpoch = state.roleEpoch();
-            failAsked();
-            askersWaiting.clear();
+            failInFlight();
+            waitingFollowers.clear();
         }
     }
 
-    private void failAsked() {
-        fail(asked);
-        askers.clear();
-        number = 0;
+    private void failInFlight() {
+        fail(inFlight);
+        inFlightFollowers.clear();
+        currentRound = 0;
     }
 
     private void fail(List<Long> tickets) {
         for (long ticket : tickets) {
-            outbox.answer(new ReadAnswer.Failed(ticket));
+            output.addReadAnswer(new ReadAnswer.Failed(ticket));
         }
         tickets.clear();
     }

@@ -9,25 +9,25 @@ import java.util.Optional;
  * @param messages messages that don't depend on this step's writes, so they may be sent first
  * @param hardState to be made durable together with the entries
  * @param entries to be made durable; the log on disk is first truncated at the index of the first entry
- * @param promises messages that may be sent only after {@code hardState} and {@code entries} are durable; some are
- *     addressed to the node itself
+ * @param messagesAfterWrite messages that may be sent only after {@code hardState} and {@code entries} are durable;
+ *     some are addressed to the node itself
  * @param committed entries to apply, in order, each once
  * @param proposalResults results of the proposals in this step
  * @param reads results of reads
- * @param wanted entries to read from the log on disk and return as {@link Input.Loaded}
- * @param install a received snapshot that replaces log and state before {@code hardState} and {@code entries} are
- *     written
- * @param snapshots followers that need a snapshot, because the log no longer has their entries; each is answered by an
- *     {@link Input.SnapshotSent}
+ * @param logRead entries to read from the log on disk and return as {@link Input.EntriesLoaded}
+ * @param snapshotToInstall a received snapshot that replaces log and state before {@code hardState} and {@code entries}
+ *     are written
+ * @param snapshotTargets followers that need a snapshot, because the log no longer has their entries; each is answered
+ *     by an {@link Input.SnapshotSent}
  */
 public record Ready(
         List<Envelope> messages,
         Optional<HardState> hardState,
         List<LogEntry> entries,
-        List<Envelope> promises,
+        List<Envelope> messagesAfterWrite,
         List<LogEntry> committed,
         List<ProposalResult> proposalResults,
         List<ReadAnswer> reads,
-        Optional<LogReadRequest> wanted,
-        Optional<SnapshotMeta> install,
-        List<NodeId> snapshots) {}
+        Optional<LogReadRequest> logRead,
+        Optional<SnapshotMeta> snapshotToInstall,
+        List<NodeId> snapshotTargets) {}

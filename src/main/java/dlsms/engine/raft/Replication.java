@@ -10,13 +10,13 @@ final class Replication {
 
     private static final byte[] EMPTY = {};
     /** A snapshot is sent again if no result of the transfer is known after this many election timeouts. */
-    private static final long SNAPSHOT_PATIENCE_TIMEOUTS = 20;
+    private static final long SNAPSHOT_RETRY_TIMEOUTS = 20;
 
     private final RaftState state;
     private final RaftLog log;
-    private final StepOutput outbox;
+    private final StepOutput output;
     private final RaftSettings settings;
-    private final Rounds rounds;
+    private final RoundCounter rounds;
     private boolean heartbeatDue;
     // Whether to send peers a new commit index even if there are no entries to send. Once per tick is enough, because
     // no caller waits for this update: the leader answers writes, and followers request the index for reads. Sending it
@@ -26,10 +26,10 @@ final class Replication {
     // durable.
     private boolean appended;
 
-    Replication(RaftState state, StepOutput outbox, Rounds rounds) {
+    Replication(RaftState state, StepOutput output, RoundCounter rounds) {
         this.state = state;
         this.log = state.log();
-        this.outbox = outbox;
+        this.output = output;
         this.settings = state.settings();
         this.rounds = rounds;
     }
@@ -43,7 +43,7 @@ final class Replication {
     /** Appends a new membership, which takes effect immediately (T§4.1). */
     LogPosition appendMembers(Leader leader, Membership members) {
         LogPosition position = append(LogEntry.Kind.MEMBERS, 0, members.encode());
-        leader.lead(members, position.index(), state.nowTick());
+        leader.applyMembership(members, position.index(), state.nowTick());
         return position;
     }
 
@@ -57,20 +57,21 @@ final class Replication {
     /** Appends a proposal, or reports why it is refused. */
     void onPropose(Input.Propose proposal) {
         if (!(state.role() instanceof Leader leader)) {
-            outbox.decide(new ProposalResult.NotLeader(proposal.ticket(), state.leader()));
+            output.addProposalResult(new ProposalResult.NotLeader(proposal.ticket(), state.leader()));
             return;
         }
-        boolean tooMuch = log.uncommittedBytes() > 0
+        boolean exceedsLimit = log.uncommittedBytes() > 0
                 && log.uncommittedBytes() + proposal.command().length > settings.uncommittedBytesMax();
         if (state.health() != DiskHealth.GOOD) {
-            outbox.decide(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Why.DISK));
+            output.addProposalResult(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Reason.DISK));
         } else if (leader.transfer().isPresent()) {
-            outbox.decide(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Why.HAND_OVER));
-        } else if (tooMuch) {
-            outbox.decide(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Why.UNCOMMITTED_BYTES));
+            output.addProposalResult(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Reason.HAND_OVER));
+        } else if (exceedsLimit) {
+            output.addProposalResult(
+                    new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Reason.UNCOMMITTED_BYTES));
         } else {
             LogPosition position = append(LogEntry.Kind.COMMAND, proposal.stampMicros(), proposal.command());
-            outbox.decide(new ProposalResult.Appended(proposal.ticket(), position));
+            output.addProposalResult(new ProposalResult.Appended(proposal.ticket(), position));
         }
     }
 
@@ -79,18 +80,19 @@ final class Replication {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
-        if (!leader.hearsMajority(settings.electionTicks(), state.nowTick())) {
+        if (!leader.hasActiveMajority(settings.electionTicks(), state.nowTick())) {
             state.stepDown(); // CheckQuorum (T§6.2)
             return;
         }
         heartbeatDue |= state.nowTick() % settings.heartbeatTicks() == 0;
         for (Progress peer : leader.peers()) {
-            boolean asksAlready = peer.state() == Progress.State.PROBING || peer.state() == Progress.State.SNAPSHOT;
-            if (!asksAlready && !peer.activeWithin(settings.electionTicks(), state.nowTick())) {
+            boolean isProbingOrSnapshot =
+                    peer.state() == Progress.State.PROBING || peer.state() == Progress.State.SNAPSHOT;
+            if (!isProbingOrSnapshot && !peer.isActiveWithin(settings.electionTicks(), state.nowTick())) {
                 peer.probeAfter(peer.matchIndex(), false);
             }
             if (heartbeatDue) {
-                peer.retryEntries(log.holds(peer.nextIndex()));
+                peer.retryEntries(log.isInMemory(peer.nextIndex()));
             }
         }
         if (state.membershipAt().index() <= log.commitIndex()) {
@@ -105,12 +107,12 @@ final class Replication {
             return;
         }
         if (from.equals(state.self())) {
-            leader.ownDiskHas(answer.matchIndex());
+            leader.updateOwnMatchIndex(answer.matchIndex());
             return;
         }
         leader.peer(from).ifPresent(peer -> {
-            if (peer.heard(answer.disk(), answer.round(), rounds, state.nowTick())) {
-                peer.matched(answer.matchIndex(), log.base().index());
+            if (peer.recordResponse(answer.disk(), answer.round(), rounds, state.nowTick())) {
+                peer.onMatched(answer.matchIndex(), log.base().index());
             }
         });
     }
@@ -122,22 +124,22 @@ final class Replication {
             return;
         }
         leader.peer(from).ifPresent(peer -> {
-            if (peer.heard(answer.disk(), answer.round(), rounds, state.nowTick())) {
-                goBack(peer, answer);
+            if (peer.recordResponse(answer.disk(), answer.round(), rounds, state.nowTick())) {
+                backtrack(peer, answer);
             }
         });
     }
 
     // Moves the peer's next index back, a whole term at a time (§5.3). If the hint is in this log and not before the
     // rejected index, the logs match and the peer merely refused the entries.
-    private void goBack(Progress peer, AppendRejected answer) {
+    private void backtrack(Progress peer, AppendRejected answer) {
         boolean refused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
         if (refused && peer.state() != Progress.State.SNAPSHOT) {
-            peer.refused(answer.hint().index());
+            peer.onEntriesRefused(answer.hint().index());
         } else if (peer.isCurrentRejection(answer.rejectedIndex())) {
             long before = Math.min(answer.hint().index(), answer.rejectedIndex() - 1);
             LogPosition agreeing = log.lastAtMost(before, answer.hint().term());
-            peer.rejected(answer.rejectedIndex(), agreeing.index(), agreeing.equals(answer.hint()));
+            peer.onRejected(answer.rejectedIndex(), agreeing.index(), agreeing.equals(answer.hint()));
         }
     }
 
@@ -154,15 +156,15 @@ final class Replication {
                 peer.probeAfter(peer.matchIndex(), false);
                 continue;
             }
-            peer.loaded();
+            peer.finishLoading();
             if (entries.getFirst().index() == peer.nextIndex()) {
-                sendEntries(peer, withinAppend(entries));
+                sendEntries(peer, limitToAppendSize(entries));
             }
         }
     }
 
     // Returns as many entries as fit into one message. A single entry above the limit is sent alone.
-    private List<LogEntry> withinAppend(List<LogEntry> entries) {
+    private List<LogEntry> limitToAppendSize(List<LogEntry> entries) {
         long bytes = 0;
         for (int i = 0; i < entries.size(); i++) {
             bytes += entries.get(i).size();
@@ -179,8 +181,8 @@ final class Replication {
      */
     void onSnapshotSent(NodeId to, boolean arrived) {
         if (state.role() instanceof Leader leader) {
-            long restTicks = (arrived ? 2L : 1L) * settings.electionTicks();
-            leader.peer(to).ifPresent(peer -> peer.snapshotEnded(state.nowTick() + restTicks));
+            long delayTicks = (arrived ? 2L : 1L) * settings.electionTicks();
+            leader.peer(to).ifPresent(peer -> peer.onSnapshotEnded(state.nowTick() + delayTicks));
         }
     }
 
@@ -189,11 +191,11 @@ final class Replication {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
-        long agreed = leader.agreedIndex();
+        long majorityIndex = leader.majorityIndex();
         // An entry of an earlier term may be stored on a majority and still be overwritten (§5.4.2, figure 8). So only
         // entries of our own term are counted; earlier entries commit along with them.
-        if (agreed > log.commitIndex() && log.termAt(agreed) == state.term()) {
-            log.commitTo(agreed);
+        if (majorityIndex > log.commitIndex() && log.termAt(majorityIndex) == state.term()) {
+            log.commitTo(majorityIndex);
         }
     }
 
@@ -209,12 +211,12 @@ final class Replication {
             if (!sent && (heartbeatDue || peer.needsEmptyAppend(commitToReport, rounds.last()))) {
                 var append = appendOf(peer, List.of());
                 peer.recordAppend(append);
-                outbox.send(peer.id(), append);
+                output.send(peer.id(), append);
             }
         }
         loadForSlowest(leader);
         if (appended) {
-            outbox.promise(state.self(), new Appended(state.term(), log.lastIndex(), 0, settings.disk()));
+            output.sendAfterWrite(state.self(), new Appended(state.term(), log.lastIndex(), 0, settings.disk()));
         }
         appended = false;
         heartbeatDue = false;
@@ -222,18 +224,18 @@ final class Replication {
     }
 
     private void sendSnapshotIfNeeded(Progress peer) {
-        if (peer.state() != Progress.State.SNAPSHOT && log.compacted(peer.nextIndex() - 1)) {
-            peer.needsSnapshot();
+        if (peer.state() != Progress.State.SNAPSHOT && log.isCompacted(peer.nextIndex() - 1)) {
+            peer.requireSnapshot();
         }
         if (peer.mayBeginSnapshot(settings.electionTicks(), state.nowTick())) {
-            peer.snapshotBegins(state.nowTick() + SNAPSHOT_PATIENCE_TIMEOUTS * settings.electionTicks());
-            outbox.sendSnapshot(peer.id());
+            peer.onSnapshotStarted(state.nowTick() + SNAPSHOT_RETRY_TIMEOUTS * settings.electionTicks());
+            output.sendSnapshot(peer.id());
         }
     }
 
     private boolean sendMissing(Progress peer) {
         boolean sent = false;
-        while (peer.mayCarryEntries(settings.limits()) && log.holds(peer.nextIndex())) {
+        while (peer.mayCarryEntries(settings.limits()) && log.isInMemory(peer.nextIndex())) {
             sendEntries(peer, log.slice(peer.nextIndex(), settings.limits().appendBytesMax()));
             sent = true;
         }
@@ -246,8 +248,8 @@ final class Replication {
             bytes += entry.size();
         }
         var append = appendOf(peer, entries);
-        peer.sent(entries.getLast().index(), bytes, append);
-        outbox.send(peer.id(), append);
+        peer.onEntriesSent(entries.getLast().index(), bytes, append);
+        output.send(peer.id(), append);
     }
 
     private Append appendOf(Progress peer, List<LogEntry> entries) {
@@ -271,16 +273,16 @@ final class Replication {
         }
         for (Progress peer : leader.peers()) {
             if (needsLoad(peer) && peer.nextIndex() == fromIndex) {
-                peer.loading();
+                peer.startLoading();
             }
         }
-        outbox.want(new LogReadRequest(fromIndex, settings.limits().appendBytesMax()));
+        output.requestLogRead(new LogReadRequest(fromIndex, settings.limits().appendBytesMax()));
     }
 
     private boolean needsLoad(Progress peer) {
         return peer.state() == Progress.State.REPLICATING
                 && peer.mayCarryEntries(settings.limits())
                 && peer.nextIndex() <= log.lastIndex()
-                && !log.holds(peer.nextIndex());
+                && !log.isInMemory(peer.nextIndex());
     }
 }

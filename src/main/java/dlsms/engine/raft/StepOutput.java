@@ -8,40 +8,40 @@ import java.util.Optional;
 final class StepOutput {
 
     private List<Envelope> messages = new ArrayList<>();
-    private List<Envelope> promises = new ArrayList<>();
+    private List<Envelope> messagesAfterWrite = new ArrayList<>();
     private List<ProposalResult> proposalResults = new ArrayList<>();
     private List<ReadAnswer> reads = new ArrayList<>();
-    private Optional<LogReadRequest> wanted = Optional.empty();
+    private Optional<LogReadRequest> logRead = Optional.empty();
     private Optional<SnapshotMeta> install = Optional.empty();
-    private List<NodeId> snapshots = new ArrayList<>();
+    private List<NodeId> snapshotTargets = new ArrayList<>();
 
     void send(NodeId to, Message message) {
         messages.add(new Envelope(to, message));
     }
 
     /** Adds a message that may be sent only when the writes of this step are durable. */
-    void promise(NodeId to, Message message) {
-        promises.add(new Envelope(to, message));
+    void sendAfterWrite(NodeId to, Message message) {
+        messagesAfterWrite.add(new Envelope(to, message));
     }
 
     /**
      * Drops the pending votes and acknowledgements when a newer term begins within the step, because the writes that
      * they depend on are superseded.
      */
-    void withdrawPromises() {
-        promises.clear();
+    void dropMessagesAfterWrite() {
+        messagesAfterWrite.clear();
     }
 
-    void decide(ProposalResult result) {
+    void addProposalResult(ProposalResult result) {
         proposalResults.add(result);
     }
 
-    void answer(ReadAnswer answer) {
+    void addReadAnswer(ReadAnswer answer) {
         reads.add(answer);
     }
 
-    void want(LogReadRequest entries) {
-        wanted = Optional.of(entries);
+    void requestLogRead(LogReadRequest entries) {
+        logRead = Optional.of(entries);
     }
 
     /** Requests that a received snapshot replace the log and the state. */
@@ -51,20 +51,29 @@ final class StepOutput {
 
     /** Requests a snapshot for the follower {@code to}, whose next entries were compacted. */
     void sendSnapshot(NodeId to) {
-        snapshots.add(to);
+        snapshotTargets.add(to);
     }
 
     /** Returns the collected output, together with the data to write and apply, and resets this collector. */
     Ready take(Optional<HardState> hardState, List<LogEntry> entries, List<LogEntry> committed) {
         var ready = new Ready(
-                messages, hardState, entries, promises, committed, proposalResults, reads, wanted, install, snapshots);
+                messages,
+                hardState,
+                entries,
+                messagesAfterWrite,
+                committed,
+                proposalResults,
+                reads,
+                logRead,
+                install,
+                snapshotTargets);
         messages = new ArrayList<>();
-        promises = new ArrayList<>();
+        messagesAfterWrite = new ArrayList<>();
         proposalResults = new ArrayList<>();
         reads = new ArrayList<>();
-        wanted = Optional.empty();
+        logRead = Optional.empty();
         install = Optional.empty();
-        snapshots = new ArrayList<>();
+        snapshotTargets = new ArrayList<>();
         return ready;
     }
 }

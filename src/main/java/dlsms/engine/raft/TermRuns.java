@@ -14,7 +14,7 @@ final class TermRuns {
     /** @param starts the first position of each term, in order; positions at or before {@code base} are ignored */
     TermRuns(LogPosition base, List<LogPosition> starts) {
         this.starts = new ArrayList<>();
-        startAfter(base);
+        compactTo(base);
         for (LogPosition start : starts) {
             if (start.index() > base.index()) {
                 append(start);
@@ -23,7 +23,7 @@ final class TermRuns {
     }
 
     /** Drops the runs before {@code base}, the log's new base. */
-    void startAfter(LogPosition base) {
+    void compactTo(LogPosition base) {
         starts.removeIf(start -> start.index() <= base.index());
         if (base.index() > 0) {
             starts.addFirst(base);
@@ -31,9 +31,9 @@ final class TermRuns {
     }
 
     /** Drops all runs and starts again at {@code base}. */
-    void restartAfter(LogPosition base) {
+    void resetTo(LogPosition base) {
         starts.clear();
-        startAfter(base);
+        compactTo(base);
     }
 
     /** Records that the log's last entry is now at {@code position}. */
@@ -44,7 +44,7 @@ final class TermRuns {
     }
 
     /** Drops the runs that start at or after {@code index}. */
-    void cutFrom(long index) {
+    void truncateFrom(long index) {
         while (!starts.isEmpty() && starts.getLast().index() >= index) {
             starts.removeLast();
         }

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param clocks number of clocks that agree, including those that don't report their time
  */
-public record ClockAgreement(long aheadMicros, int clocks) {
+public record ClockAgreement(long offsetMicros, int clocks) {
 
     /**
      * The clocks of the voters.
@@ -20,7 +20,7 @@ public record ClockAgreement(long aheadMicros, int clocks) {
      * @param silent number of voters whose release doesn't report its clock
      * @param voters number of all voters, including those that can't be reached
      */
-    public record Clocks(Optional<Reading> own, List<Reading> others, int silent, int voters) {
+    public record Clocks(Optional<ClockReading> own, List<ClockReading> others, int silent, int voters) {
 
         /** Returns whether enough clocks answered for a majority. */
         public boolean isMajority() {
@@ -36,50 +36,51 @@ public record ClockAgreement(long aheadMicros, int clocks) {
      * <p>A silent clock counts as agreeing with the largest group. If two groups are equally large and neither is a
      * majority without silent clocks, the group with the node's own clock wins.
      *
-     * @param apartMicrosMax clocks that differ by more than this don't agree
+     * @param skewMicrosMax clocks that differ by more than this don't agree
      */
-    public static Optional<ClockAgreement> of(Clocks clocks, long apartMicrosMax) {
+    public static Optional<ClockAgreement> of(Clocks clocks, long skewMicrosMax) {
         if (!clocks.isMajority()) {
             return Optional.empty();
         }
-        List<Reading> all = new ArrayList<>(clocks.others());
+        List<ClockReading> all = new ArrayList<>(clocks.others());
         clocks.own().ifPresent(all::add);
-        List<Reading> agreeing = largestOverlap(all, clocks.own(), apartMicrosMax / 2);
+        List<ClockReading> agreeing = largestOverlap(all, clocks.own(), skewMicrosMax / 2);
         int agreed = agreeing.size() + clocks.silent();
         if (agreeing.isEmpty() || agreed <= clocks.voters() / 2) {
             return Optional.empty();
         }
         // Every node computes the same median over all clocks, and that median lies within the agreeing majority.
-        boolean needsNoSilentOnes = agreeing.size() > clocks.voters() / 2;
-        return Optional.of(new ClockAgreement(median(needsNoSilentOnes ? all : agreeing), agreed));
+        boolean isMajorityWithoutSilent = agreeing.size() > clocks.voters() / 2;
+        return Optional.of(new ClockAgreement(median(isMajorityWithoutSilent ? all : agreeing), agreed));
     }
 
     /**
      * Returns the largest group of overlapping readings. The overlap begins at the start of some interval, so only
      * those points are tried.
      */
-    private static List<Reading> largestOverlap(List<Reading> all, Optional<Reading> own, long toleranceMicros) {
-        List<Reading> most = List.of();
-        for (Reading first : all) {
-            long point = first.leastAheadMicros() - toleranceMicros;
-            List<Reading> meeting = all.stream()
-                    .filter(each -> each.leastAheadMicros() - toleranceMicros <= point)
-                    .filter(each -> each.mostAheadMicros() + toleranceMicros >= point)
+    private static List<ClockReading> largestOverlap(
+            List<ClockReading> all, Optional<ClockReading> own, long toleranceMicros) {
+        List<ClockReading> largest = List.of();
+        for (ClockReading first : all) {
+            long point = first.minOffsetMicros() - toleranceMicros;
+            List<ClockReading> overlapping = all.stream()
+                    .filter(each -> each.minOffsetMicros() - toleranceMicros <= point)
+                    .filter(each -> each.maxOffsetMicros() + toleranceMicros >= point)
                     .toList();
-            boolean winsTie = own.isPresent() && meeting.contains(own.get()) && !most.contains(own.get());
-            if (meeting.size() > most.size() || meeting.size() == most.size() && winsTie) {
-                most = meeting;
+            boolean winsTie = own.isPresent() && overlapping.contains(own.get()) && !largest.contains(own.get());
+            if (overlapping.size() > largest.size() || overlapping.size() == largest.size() && winsTie) {
+                largest = overlapping;
             }
         }
-        return most;
+        return largest;
     }
 
-    private static long median(List<Reading> readings) {
-        List<Reading> sorted = readings.stream()
-                .sorted(Comparator.comparingLong(Reading::aheadMicros))
+    private static long median(List<ClockReading> readings) {
+        List<ClockReading> sorted = readings.stream()
+                .sorted(Comparator.comparingLong(ClockReading::offsetMicros))
                 .toList();
-        long lower = sorted.get((sorted.size() - 1) / 2).aheadMicros();
-        long upper = sorted.get(sorted.size() / 2).aheadMicros();
+        long lower = sorted.get((sorted.size() - 1) / 2).offsetMicros();
+        long upper = sorted.get(sorted.size() / 2).offsetMicros();
         return lower + (upper - lower) / 2;
     }
 }

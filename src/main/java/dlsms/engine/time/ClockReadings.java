@@ -11,10 +11,10 @@ import java.util.Optional;
  */
 public final class ClockReadings {
 
-    private static final int KEPT_MAX = 8;
+    private static final int READINGS_MAX = 8;
 
     private final Limits limits;
-    private final Deque<Reading> readings = new ArrayDeque<>();
+    private final Deque<ClockReading> readings = new ArrayDeque<>();
 
     /**
      * Limits on the age and the drift of readings.
@@ -28,23 +28,23 @@ public final class ClockReadings {
         this.limits = limits;
     }
 
-    public void add(Reading newest) {
-        readings.removeIf(older -> !at(older, newest.atMicros()).agreesWith(newest));
+    public void add(ClockReading newest) {
+        readings.removeIf(older -> !extrapolate(older, newest.atMicros()).agreesWith(newest));
         readings.addLast(newest);
-        if (readings.size() > KEPT_MAX) {
+        if (readings.size() > READINGS_MAX) {
             readings.removeFirst();
         }
     }
 
     /** Returns the most precise reading, extrapolated to now; empty if the clock was not read recently. */
-    public Optional<Reading> best(long nowMicros) {
+    public Optional<ClockReading> best(long nowMicros) {
         readings.removeIf(reading -> nowMicros - reading.atMicros() > limits.ageMicrosMax());
         return readings.stream()
-                .map(reading -> at(reading, nowMicros))
-                .min(Comparator.comparingLong(Reading::errorMicros));
+                .map(reading -> extrapolate(reading, nowMicros))
+                .min(Comparator.comparingLong(ClockReading::errorMicros));
     }
 
-    private Reading at(Reading reading, long nowMicros) {
-        return reading.at(nowMicros, limits.driftPerMillion());
+    private ClockReading extrapolate(ClockReading reading, long nowMicros) {
+        return reading.extrapolate(nowMicros, limits.driftPerMillion());
     }
 }

@@ -5,30 +5,30 @@ package dlsms.engine.time;
  * slower (slewing), so it neither jumps nor goes back. Only a difference above {@code jumpMicros} is corrected at once.
  *
  * @param fromMicros offset when this correction began
- * @param towardMicros offset to reach
+ * @param targetMicros offset to reach
  * @param sinceMicros when this correction began, on the monotonic clock
  */
-public record ClockSlew(long fromMicros, long towardMicros, long sinceMicros) {
+public record ClockSlew(long fromMicros, long targetMicros, long sinceMicros) {
 
     /** The clock runs at most 1/20 faster or slower, so an error of one second is corrected in twenty seconds. */
-    private static final long SLOWNESS = 20;
+    private static final long SLEW_RATE_DIVISOR = 20;
 
     /** Returns a clock that has the given offset immediately, without slewing. */
-    public static ClockSlew at(long aheadMicros, long nowMicros) {
-        return new ClockSlew(aheadMicros, aheadMicros, nowMicros);
+    public static ClockSlew at(long offsetMicros, long nowMicros) {
+        return new ClockSlew(offsetMicros, offsetMicros, nowMicros);
     }
 
     /** Returns a clock that slews towards a new agreed offset. */
     public ClockSlew toward(long agreedMicros, long nowMicros, long jumpMicros) {
-        long ahead = aheadMicros(nowMicros);
-        return Math.abs(agreedMicros - ahead) > jumpMicros
+        long offset = offsetMicros(nowMicros);
+        return Math.abs(agreedMicros - offset) > jumpMicros
                 ? at(agreedMicros, nowMicros)
-                : new ClockSlew(ahead, agreedMicros, nowMicros);
+                : new ClockSlew(offset, agreedMicros, nowMicros);
     }
 
     /** Returns the current offset from the monotonic clock. */
-    public long aheadMicros(long nowMicros) {
-        long most = Math.max(0, nowMicros - sinceMicros) / SLOWNESS;
-        return fromMicros + Math.clamp(towardMicros - fromMicros, -most, most);
+    public long offsetMicros(long nowMicros) {
+        long correctionMax = Math.max(0, nowMicros - sinceMicros) / SLEW_RATE_DIVISOR;
+        return fromMicros + Math.clamp(targetMicros - fromMicros, -correctionMax, correctionMax);
     }
 }

@@ -11,20 +11,20 @@ final class Backoff {
 
     private final Duration min;
     private final Duration max;
-    private final RandomGenerator dice;
+    private final RandomGenerator random;
     private int failures;
 
-    Backoff(TransportSettings.Waits waits, RandomGenerator dice) {
-        this.min = waits.backoffMin();
-        this.max = waits.backoffMax();
-        this.dice = dice;
+    Backoff(TransportSettings.Timeouts timeouts, RandomGenerator random) {
+        this.min = timeouts.backoffMin();
+        this.max = timeouts.backoffMax();
+        this.random = random;
     }
 
     /** Returns the delay after a failure. */
     synchronized Duration next() {
         long nanos = Math.min(max.toNanos(), min.toNanos() << Math.min(failures, 16));
         failures += 1;
-        return Duration.ofNanos(nanos - (long) (dice.nextDouble() * nanos / 2));
+        return Duration.ofNanos(nanos - (long) (random.nextDouble() * nanos / 2));
     }
 
     /** Resets the delay after a success. */

@@ -27,7 +27,7 @@ final class DiscoveryRules {
         record Decided(DiscoveryOutcome outcome) implements State {}
     }
 
-    static State state(Hello self, SortedMap<NodeId, Hello> answers) {
+    static State evaluate(Hello self, SortedMap<NodeId, Hello> answers) {
         Optional<DiscoveryOutcome> decided = refuseDifferentClusters(answers)
                 .or(() -> existingMembership(answers))
                 .or(() -> refuseDifferentPeerLists(self, answers));
@@ -37,7 +37,7 @@ final class DiscoveryRules {
         SortedSet<NodeId> silent = new TreeSet<>(self.peers().keySet());
         silent.removeAll(answers.keySet());
         silent.remove(self.id());
-        return silent.isEmpty() ? new State.Decided(founded(self, answers)) : new State.Waiting(silent);
+        return silent.isEmpty() ? new State.Decided(foundCluster(self, answers)) : new State.Waiting(silent);
     }
 
     private static Optional<DiscoveryOutcome> refuseDifferentClusters(SortedMap<NodeId, Hello> answers) {
@@ -70,7 +70,7 @@ final class DiscoveryRules {
                         + answer.peers().keySet() + ": nodes that found a cluster together need the same list"));
     }
 
-    private static DiscoveryOutcome founded(Hello self, SortedMap<NodeId, Hello> answers) {
+    private static DiscoveryOutcome foundCluster(Hello self, SortedMap<NodeId, Hello> answers) {
         SortedMap<NodeId, Hello> all = new TreeMap<>(answers);
         all.put(self.id(), self);
         List<Member> members = new ArrayList<>();
@@ -85,15 +85,15 @@ final class DiscoveryRules {
      * address is stored and each node uses its own options.
      */
     private static String address(NodeId id, SortedMap<NodeId, Hello> all) {
-        List<String> called = all.values().stream()
+        List<String> addresses = all.values().stream()
                 .map(each -> each.peers().get(id))
                 .distinct()
                 .toList();
-        return called.size() == 1 ? called.getFirst() : "";
+        return addresses.size() == 1 ? addresses.getFirst() : "";
     }
 
     /** Returns the empty membership of a node that knows no members yet. */
-    static MembershipAt unknown() {
+    static MembershipAt unknownMembership() {
         return new MembershipAt(0, Membership.NONE);
     }
 }

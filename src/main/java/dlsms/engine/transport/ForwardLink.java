@@ -39,7 +39,7 @@ final class ForwardLink {
     private final NodeId peer;
     private final PeerChannel channel;
     private final EventLoop loop;
-    private final BiConsumer<NodeId, Message> received;
+    private final BiConsumer<NodeId, Message> receiver;
     private final Clock clock = Clock.system();
     private final Backoff backoff;
 
@@ -49,12 +49,12 @@ final class ForwardLink {
     private final AtomicLong tickets = new AtomicLong();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong waitingBytes = new AtomicLong();
-    private final AtomicBoolean flushing = new AtomicBoolean();
+    private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private volatile boolean closed;
 
     // The fields below are confined to the I/O thread.
     private Optional<ForwardStream> stream = Optional.empty();
-    private long openAfterNanos = System.nanoTime();
+    private long reopenAtNanos = System.nanoTime();
 
     private record Forwarded(
             long ticket, byte[] command, Deadline deadline, CompletableFuture<ProposalOutcome> answer) {}
@@ -64,13 +64,13 @@ final class ForwardLink {
             NodeId peer,
             PeerChannel channel,
             EventLoop loop,
-            BiConsumer<NodeId, Message> received) {
+            BiConsumer<NodeId, Message> receiver) {
         this.limits = limits;
         this.peer = peer;
         this.channel = channel;
         this.loop = loop;
-        this.received = received;
-        this.backoff = new Backoff(limits.waits(), new SplittableRandom());
+        this.receiver = receiver;
+        this.backoff = new Backoff(limits.timeouts(), new SplittableRandom());
     }
 
     /** Implements {@link dlsms.engine.node.Peers#forward}. */
@@ -91,7 +91,7 @@ final class ForwardLink {
         if (closed) {
             finish(forwarded, new ProposalOutcome.Refused("the link to " + peer + " is closing"));
         }
-        flushSoon();
+        scheduleFlush();
         return forwarded.answer;
     }
 
@@ -99,19 +99,19 @@ final class ForwardLink {
     void read(ReadIndexRequest request) {
         if (channel.isReady()) {
             read.set(Optional.of(request));
-            flushSoon();
+            scheduleFlush();
         }
     }
 
     /** Answers proposals whose deadline has passed. Must be called on the I/O thread. */
     void expire() {
         sent.values()
-                .removeIf(forwarded -> forwarded.deadline.passed(clock)
+                .removeIf(forwarded -> forwarded.deadline.isExpired(clock)
                         && finish(
                                 forwarded,
                                 new ProposalOutcome.Unknown("no answer from " + peer + " before the deadline")));
         for (Forwarded forwarded : queued) {
-            if (forwarded.deadline.passed(clock)) {
+            if (forwarded.deadline.isExpired(clock)) {
                 finish(forwarded, new ProposalOutcome.Refused("not sent to " + peer + " before the deadline"));
             }
         }
@@ -123,19 +123,19 @@ final class ForwardLink {
         closed = true;
         return loop.submit(() -> {
             stream.ifPresent(open -> open.cancel("the link is closing"));
-            answerAll("the link to " + peer + " is closing");
+            failAll("the link to " + peer + " is closing");
         });
     }
 
-    private void flushSoon() {
-        if (flushing.compareAndSet(false, true)) {
+    private void scheduleFlush() {
+        if (flushScheduled.compareAndSet(false, true)) {
             loop.execute(this::flush);
         }
     }
 
     private void flush() {
-        flushing.set(false);
-        if (stream.isEmpty() && (closed || System.nanoTime() - openAfterNanos < 0)) {
+        flushScheduled.set(false);
+        if (stream.isEmpty() && (closed || System.nanoTime() - reopenAtNanos < 0)) {
             read.set(Optional.empty());
             refuseQueued("no stream to " + peer);
             return;
@@ -165,7 +165,7 @@ final class ForwardLink {
                 return;
             }
             queued.poll();
-            if (next.deadline.over(clock)) {
+            if (next.deadline.isExpiredOrCancelled(clock)) {
                 finish(next, new ProposalOutcome.Refused("nobody waits for it any more"));
             }
             if (!next.answer.isDone()) {
@@ -173,17 +173,18 @@ final class ForwardLink {
                 sent.put(next.ticket, next);
                 request.addProposals(ForwardedProposal.newBuilder()
                         .setTicket(next.ticket)
-                        .setCommand(WireMessages.bytes(next.command))
-                        .setTimeoutMillis(Math.max(1, next.deadline.left(clock).toMillis())));
+                        .setCommand(WireMessages.wrap(next.command))
+                        .setTimeoutMillis(
+                                Math.max(1, next.deadline.remaining(clock).toMillis())));
             }
         }
     }
 
-    private void broke(ForwardStream broken) {
+    private void onStreamBroken(ForwardStream broken) {
         if (stream.filter(current -> current == broken).isPresent()) {
             stream = Optional.empty();
-            openAfterNanos = System.nanoTime() + backoff.next().toNanos();
-            answerAll("the link to " + peer + " broke");
+            reopenAtNanos = System.nanoTime() + backoff.next().toNanos();
+            failAll("the link to " + peer + " broke");
         }
     }
 
@@ -191,7 +192,7 @@ final class ForwardLink {
      * Answers Unknown for proposals that were sent, and Refused for those still queued, which were certainly not
      * appended.
      */
-    private void answerAll(String why) {
+    private void failAll(String why) {
         sent.values().removeIf(forwarded -> finish(forwarded, new ProposalOutcome.Unknown(why)));
         refuseQueued(why);
     }
@@ -218,7 +219,7 @@ final class ForwardLink {
         @Override
         public void beforeStart(ClientCallStreamObserver<ForwardRequest> started) {
             call = started;
-            call.setOnReadyHandler(ForwardLink.this::flushSoon);
+            call.setOnReadyHandler(ForwardLink.this::scheduleFlush);
         }
 
         void cancel(String why) {
@@ -228,14 +229,14 @@ final class ForwardLink {
         @Override
         public void onNext(ForwardResponse response) {
             backoff.reset();
-            channel.answered();
+            channel.resetBackoff();
             try {
                 for (ForwardedAnswer answer : response.getAnswersList()) {
                     Optional.ofNullable(sent.remove(answer.getTicket()))
                             .ifPresent(forwarded -> finish(forwarded, WireMessages.answer(answer)));
                 }
                 if (response.hasRead()) {
-                    received.accept(peer, WireMessages.granted(response.getRead()));
+                    receiver.accept(peer, WireMessages.readResponse(response.getRead()));
                 }
             } catch (IllegalArgumentException e) {
                 cancel("an answer that can't be: " + e.getMessage());
@@ -244,13 +245,13 @@ final class ForwardLink {
 
         @Override
         public void onError(Throwable why) {
-            loop.execute(() -> broke(this));
+            loop.execute(() -> onStreamBroken(this));
         }
 
         @Override
         public void onCompleted() {
             call.onCompleted();
-            loop.execute(() -> broke(this));
+            loop.execute(() -> onStreamBroken(this));
         }
     }
 }

@@ -40,8 +40,8 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
 
     private final ConcurrentLinkedQueue<Answered> answers = new ConcurrentLinkedQueue<>();
     private final AtomicReference<Optional<ReadIndexResponse>> granted = new AtomicReference<>(Optional.empty());
-    private final AtomicInteger underWay = new AtomicInteger();
-    private final AtomicBoolean flushing = new AtomicBoolean();
+    private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private volatile boolean ended;
 
     private record Answered(long ticket, ProposalOutcome result) {}
@@ -57,7 +57,7 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
         this.limits = limits;
         this.call = call;
         this.loop = loop;
-        call.setOnReadyHandler(this::flushSoon);
+        call.setOnReadyHandler(this::scheduleFlush);
     }
 
     @Override
@@ -65,7 +65,7 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
         if (ended) {
             return;
         }
-        if (underWay.addAndGet(request.getProposalsCount()) > limits.forwardsMax()) {
+        if (inFlight.addAndGet(request.getProposalsCount()) > limits.forwardsMax()) {
             end(Status.RESOURCE_EXHAUSTED.withDescription(
                     "more than forwardsMax proposals under way: " + limits.forwardsMax()));
             return;
@@ -79,7 +79,7 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
     }
 
     @Override
-    public void onError(Throwable why) {
+    public void onError(Throwable cause) {
         ended = true;
     }
 
@@ -93,8 +93,8 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
      * Thread-safe.
      */
     void grant(Message.ReadGranted answer) {
-        granted.set(Optional.of(WireMessages.granted(answer)));
-        flushSoon();
+        granted.set(Optional.of(WireMessages.readResponse(answer)));
+        scheduleFlush();
     }
 
     /** Ends the stream unless it has already ended. Thread-safe. */
@@ -118,13 +118,13 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
     private void propose(ForwardedProposal proposal) {
         long timeoutMillis = Math.clamp(proposal.getTimeoutMillis(), 0, TIMEOUT_MILLIS_MAX);
         Deadline deadline = Deadline.in(Duration.ofMillis(timeoutMillis), node.clock());
-        node.proposeHere(proposal.getCommand().toByteArray(), deadline)
+        node.proposeLocally(proposal.getCommand().toByteArray(), deadline)
                 .thenAccept(result -> answer(new Answered(proposal.getTicket(), result)));
     }
 
     private void readIndex(ForwardRequest request) {
         try {
-            node.received(from, WireMessages.read(request.getRead()));
+            node.receive(from, WireMessages.readRequest(request.getRead()));
         } catch (IllegalArgumentException e) {
             end(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
         }
@@ -132,17 +132,17 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
 
     private void answer(Answered answered) {
         answers.add(answered);
-        flushSoon();
+        scheduleFlush();
     }
 
-    private void flushSoon() {
-        if (flushing.compareAndSet(false, true)) {
+    private void scheduleFlush() {
+        if (flushScheduled.compareAndSet(false, true)) {
             loop.execute(this::flush);
         }
     }
 
     private void flush() {
-        flushing.set(false);
+        flushScheduled.set(false);
         while (!ended && call.isReady() && !(answers.isEmpty() && granted.get().isEmpty())) {
             var response = ForwardResponse.newBuilder();
             granted.getAndSet(Optional.empty()).ifPresent(response::setRead);
@@ -158,7 +158,7 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
             if (next == null) {
                 return;
             }
-            underWay.decrementAndGet();
+            inFlight.decrementAndGet();
             ForwardedAnswer answer = WireMessages.answer(next.ticket, next.result);
             ByteString encoded = answer.getApplied().getAnswer();
             bytes += encoded.size();

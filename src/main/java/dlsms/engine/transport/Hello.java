@@ -32,22 +32,22 @@ record Hello(
         return !membership.membership().members().isEmpty();
     }
 
-    HelloRequest request() {
+    HelloRequest toRequest() {
         return HelloRequest.newBuilder()
                 .setNodeId(id.value())
                 .setDisk(disk)
-                .putAllPeers(texts())
+                .putAllPeers(peersByName())
                 .build();
     }
 
-    HelloResponse response() {
+    HelloResponse toResponse() {
         return HelloResponse.newBuilder()
                 .setNodeId(id.value())
                 .setDisk(disk)
                 .setMembership(ByteString.copyFrom(membership.membership().encode()))
                 .setMembershipIndex(membership.index())
                 .setClusterId(clusterId.orElse(""))
-                .putAllPeers(texts())
+                .putAllPeers(peersByName())
                 .build();
     }
 
@@ -90,7 +90,7 @@ record Hello(
         return peers;
     }
 
-    private SortedMap<String, String> texts() {
+    private SortedMap<String, String> peersByName() {
         SortedMap<String, String> texts = new TreeMap<>();
         peers.forEach((id, address) -> texts.put(id.value(), address));
         return texts;

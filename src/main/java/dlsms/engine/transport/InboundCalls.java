@@ -27,7 +27,7 @@ final class InboundCalls {
     record PendingVote(NodeId from, long term, boolean preVote, StreamObserver<VoteResponse> call) {}
 
     /** Registers a peer's stream and closes its previous stream, because the peer reads only the newest. */
-    void opened(NodeId from, StreamSender<AppendEntriesResponse> stream) {
+    void register(NodeId from, StreamSender<AppendEntriesResponse> stream) {
         Optional.ofNullable(appends.put(from, stream))
                 .ifPresent(old -> old.fail(Status.ABORTED
                         .withDescription("a newer stream took its place")
@@ -35,38 +35,38 @@ final class InboundCalls {
     }
 
     /** Unregisters a stream, and returns whether it was the peer's newest. */
-    boolean closed(NodeId from, StreamSender<AppendEntriesResponse> stream) {
+    boolean unregister(NodeId from, StreamSender<AppendEntriesResponse> stream) {
         return appends.remove(from, stream);
     }
 
-    void opened(NodeId from, ForwardSession session) {
+    void register(NodeId from, ForwardSession session) {
         Optional.ofNullable(forwards.put(from, session))
                 .ifPresent(old -> old.end(Status.ABORTED.withDescription("a newer stream took its place")));
     }
 
-    void closed(NodeId from, ForwardSession session) {
+    void unregister(NodeId from, ForwardSession session) {
         forwards.remove(from, session);
     }
 
     /** Registers a vote request. If the peer has too many open requests, its oldest is aborted. */
-    void opened(PendingVote vote) {
-        Optional<PendingVote> tooMany = Optional.empty();
+    void register(PendingVote vote) {
+        Optional<PendingVote> evicted = Optional.empty();
         synchronized (votes) {
             votes.add(vote);
-            long ofPeer =
+            long peerVotes =
                     votes.stream().filter(each -> each.from.equals(vote.from)).count();
-            if (ofPeer > VOTES_PER_PEER_MAX) {
-                tooMany = votes.stream()
+            if (peerVotes > VOTES_PER_PEER_MAX) {
+                evicted = votes.stream()
                         .filter(each -> each.from.equals(vote.from))
                         .findFirst();
-                tooMany.ifPresent(votes::remove);
+                evicted.ifPresent(votes::remove);
             }
         }
-        tooMany.ifPresent(old -> old.call.onError(
+        evicted.ifPresent(old -> old.call.onError(
                 Status.ABORTED.withDescription("asked again since").asRuntimeException()));
     }
 
-    void closed(PendingVote vote) {
+    void unregister(PendingVote vote) {
         synchronized (votes) {
             votes.removeIf(each -> each == vote);
         }
@@ -86,7 +86,7 @@ final class InboundCalls {
      */
     void answer(NodeId to, Message.Vote vote) {
         take(to, vote).ifPresent(pending -> {
-            pending.call.onNext(WireMessages.voted(vote));
+            pending.call.onNext(WireMessages.voteResponse(vote));
             pending.call.onCompleted();
         });
     }
@@ -96,8 +96,8 @@ final class InboundCalls {
             Optional<PendingVote> found = Optional.empty();
             for (Iterator<PendingVote> newest = votes.descendingIterator(); newest.hasNext(); ) {
                 PendingVote each = newest.next();
-                boolean fits = each.from.equals(to) && each.preVote == vote.preVote();
-                if (fits && (each.term == vote.term() || found.isEmpty() && !vote.granted())) {
+                boolean matches = each.from.equals(to) && each.preVote == vote.preVote();
+                if (matches && (each.term == vote.term() || found.isEmpty() && !vote.granted())) {
                     found = Optional.of(each);
                 }
             }

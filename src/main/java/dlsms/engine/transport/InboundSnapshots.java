@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 final class InboundSnapshots implements AutoCloseable {
 
     /** How long a complete snapshot may await installation before another snapshot may replace it. */
-    private static final Duration INSTALL_MAX = Duration.ofSeconds(30);
+    private static final Duration INSTALL_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final int CLOSE_SECONDS = 2;
+    private static final int CLOSE_TIMEOUT_SECONDS = 2;
 
     private final TransportSettings.SnapshotLimits limits;
     private final Snapshots snapshots;
@@ -38,9 +38,9 @@ final class InboundSnapshots implements AutoCloseable {
 
     // Guarded by this object's lock.
     private Optional<SnapshotSession> current = Optional.empty();
-    private Optional<Complete> complete = Optional.empty();
+    private Optional<AwaitingInstall> awaitingInstall = Optional.empty();
 
-    private record Complete(SnapshotMeta meta, long untilNanos) {}
+    private record AwaitingInstall(SnapshotMeta meta, long untilNanos) {}
 
     InboundSnapshots(TransportSettings settings, Snapshots snapshots, Supplier<PeerEvents> events) {
         this.self = settings.self();
@@ -60,7 +60,7 @@ final class InboundSnapshots implements AutoCloseable {
 
     /** Starts a transfer from a peer. */
     synchronized StreamObserver<SnapshotRequest> open(NodeId from, ServerCallStreamObserver<SnapshotResponse> call) {
-        Optional<String> busy = busy(from);
+        Optional<String> busy = refusalReason(from);
         if (busy.isPresent()) {
             call.onError(Status.RESOURCE_EXHAUSTED.withDescription(busy.get()).asRuntimeException());
             return new IgnoringObserver();
@@ -87,7 +87,7 @@ final class InboundSnapshots implements AutoCloseable {
         }
         writer.shutdown();
         try {
-            writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            writer.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -102,7 +102,7 @@ final class InboundSnapshots implements AutoCloseable {
     }
 
     /** Runs a task on the writer thread; drops the task if this object is closed. */
-    void later(Runnable work) {
+    void runOnWriter(Runnable work) {
         writer.execute(work);
     }
 
@@ -111,28 +111,29 @@ final class InboundSnapshots implements AutoCloseable {
         return events.get().commitIndex().getAsLong() < meta.base().index();
     }
 
-    void count(int chunkBytes) {
+    void countBytes(int chunkBytes) {
         bytes.addAndGet(chunkBytes);
     }
 
     /** Reports a complete snapshot. */
-    synchronized void completed(SnapshotMeta meta) {
-        complete = Optional.of(new Complete(meta, System.nanoTime() + INSTALL_MAX.toNanos()));
-        events.get().snapshotReceived().accept(meta);
+    synchronized void onSnapshotComplete(SnapshotMeta meta) {
+        awaitingInstall = Optional.of(new AwaitingInstall(meta, System.nanoTime() + INSTALL_TIMEOUT.toNanos()));
+        events.get().onSnapshotReceived().accept(meta);
     }
 
-    synchronized void ended(SnapshotSession session) {
+    synchronized void onSessionEnded(SnapshotSession session) {
         current = current.filter(each -> each != session);
     }
 
     // Returns the reason to refuse a new transfer, if any. A new transfer would discard a snapshot that is being
     // received or is about to be installed.
-    private Optional<String> busy(NodeId from) {
-        complete = complete.filter(each -> isNeeded(each.meta) && System.nanoTime() - each.untilNanos < 0);
-        if (complete.isPresent()) {
+    private Optional<String> refusalReason(NodeId from) {
+        awaitingInstall =
+                awaitingInstall.filter(each -> isNeeded(each.meta) && System.nanoTime() - each.untilNanos < 0);
+        if (awaitingInstall.isPresent()) {
             return Optional.of("a snapshot is about to be installed");
         }
-        return current.filter(session -> !session.from().equals(from) && !session.isSilent(limits.silence()))
+        return current.filter(session -> !session.from().equals(from) && !session.isSilent(limits.idleTimeout()))
                 .map(session -> "a snapshot from " + session.from() + " is being received");
     }
 

@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
  */
 public final class IoLoop implements IoThread, AutoCloseable {
 
-    private static final boolean EPOLL = Epoll.isAvailable();
+    private static final boolean EPOLL_AVAILABLE = Epoll.isAvailable();
 
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("io", true), handler());
@@ -48,7 +48,7 @@ public final class IoLoop implements IoThread, AutoCloseable {
     }
 
     private static IoHandlerFactory handler() {
-        return EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return EPOLL_AVAILABLE ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
     @Override
@@ -68,13 +68,13 @@ public final class IoLoop implements IoThread, AutoCloseable {
     /**
      * Serves the public port on this thread.
      *
-     * @param watched installs the connection limits on the port before its first connection
+     * @param limiter installs the connection limits on the port before its first connection
      */
-    public NettyServerBuilder serve(NettyServerBuilder server, UnaryOperator<ServerChannel> watched) {
+    public NettyServerBuilder serve(NettyServerBuilder server, UnaryOperator<ServerChannel> limiter) {
         // The connection limits are checked before TLS, so a refused connection causes no handshake.
         return serveAs(
                 server,
-                port -> watched.apply(tls.map(each -> each.forCallers(port)).orElse(port)));
+                port -> limiter.apply(tls.map(each -> each.forCallers(port)).orElse(port)));
     }
 
     /** Serves the peer port on this thread. */
@@ -82,26 +82,27 @@ public final class IoLoop implements IoThread, AutoCloseable {
         return serveAs(server, port -> tls.map(each -> each.forPeers(port)).orElse(port));
     }
 
-    private NettyServerBuilder serveAs(NettyServerBuilder server, UnaryOperator<ServerChannel> prepared) {
+    private NettyServerBuilder serveAs(NettyServerBuilder server, UnaryOperator<ServerChannel> initializer) {
         return server.bossEventLoopGroup(group)
                 .workerEventLoopGroup(group)
-                .channelFactory(
-                        () -> prepared.apply(EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel()));
+                .channelFactory(() -> initializer.apply(
+                        EPOLL_AVAILABLE ? new EpollServerSocketChannel() : new NioServerSocketChannel()));
     }
 
     /**
      * Runs an outgoing connection on this thread.
      *
-     * @param prepared configures the socket of each connection attempt
+     * @param initializer configures the socket of each connection attempt
      */
-    NettyChannelBuilder connect(NettyChannelBuilder channel, UnaryOperator<Channel> prepared) {
+    NettyChannelBuilder connect(NettyChannelBuilder channel, UnaryOperator<Channel> initializer) {
         return channel.eventLoopGroup(group)
-                .channelFactory(() -> prepared.apply(EPOLL ? new EpollSocketChannel() : new NioSocketChannel()));
+                .channelFactory(
+                        () -> initializer.apply(EPOLL_AVAILABLE ? new EpollSocketChannel() : new NioSocketChannel()));
     }
 
     /** Returns the TLS settings for connections to a peer, if TLS is used. */
-    Optional<SecurePorts.Peer> secure(String peer, InetSocketAddress address) {
-        return tls.map(each -> each.to(peer, address));
+    Optional<SecurePorts.Peer> tlsFor(String peer, InetSocketAddress address) {
+        return tls.map(each -> each.peer(peer, address));
     }
 
     EventLoop loop() {

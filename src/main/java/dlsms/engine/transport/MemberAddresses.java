@@ -29,8 +29,8 @@ final class MemberAddresses {
     private final TransportSettings settings;
     private final SortedMap<NodeId, InetSocketAddress> reportedAddresses = new ConcurrentSkipListMap<>();
     private volatile SortedSet<NodeId> ids;
-    private volatile SortedMap<NodeId, InetSocketAddress> inLog = Collections.emptySortedMap();
-    private volatile Optional<String> calledAs = Optional.empty();
+    private volatile SortedMap<NodeId, InetSocketAddress> logAddresses = Collections.emptySortedMap();
+    private volatile Optional<String> observedOwnAddress = Optional.empty();
 
     MemberAddresses(TransportSettings settings) {
         this.settings = settings;
@@ -39,7 +39,7 @@ final class MemberAddresses {
     }
 
     /** Replaces the members. Returns the addresses of the other members that are new or have changed. */
-    SortedMap<NodeId, InetSocketAddress> changed(Membership membership) {
+    SortedMap<NodeId, InetSocketAddress> update(Membership membership) {
         SortedSet<NodeId> changed = new TreeSet<>();
         SortedMap<NodeId, InetSocketAddress> others = new TreeMap<>();
         for (Member member : membership.members()) {
@@ -48,9 +48,9 @@ final class MemberAddresses {
                 address(member).ifPresent(address -> others.put(member.id(), address));
             }
         }
-        SortedMap<NodeId, InetSocketAddress> before = inLog;
+        SortedMap<NodeId, InetSocketAddress> before = logAddresses;
         ids = Collections.unmodifiableSortedSet(changed);
-        inLog = Collections.unmodifiableSortedMap(new TreeMap<>(others));
+        logAddresses = Collections.unmodifiableSortedMap(new TreeMap<>(others));
         others.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
         return others;
     }
@@ -58,19 +58,19 @@ final class MemberAddresses {
     /**
      * Records the metadata of a member's call: the member's own address, and the address at which it reached this node.
      */
-    void heard(NodeId caller, String address, String calledAs) {
+    void recordCall(NodeId caller, String address, String dialedAddress) {
         if (contains(caller)) {
             Optional.ofNullable(address)
                     .filter(text -> text.length() <= ADDRESS_CHARS_MAX)
                     .flatMap(MemberAddresses::parse)
                     .ifPresent(parsed -> reportedAddresses.put(caller, parsed));
-            this.calledAs = Optional.ofNullable(calledAs);
+            this.observedOwnAddress = Optional.ofNullable(dialedAddress);
         }
     }
 
     /** Returns the address at which a member most recently reached this node. */
-    Optional<String> calledAs() {
-        return calledAs;
+    Optional<String> observedOwnAddress() {
+        return observedOwnAddress;
     }
 
     /**
@@ -78,9 +78,9 @@ final class MemberAddresses {
      * order: from the log, from the options, as reported by the member. A wrong address only costs time, because each
      * call also names its target.
      */
-    Optional<InetSocketAddress> elsewhere(NodeId id, InetSocketAddress address) {
+    Optional<InetSocketAddress> nextAddress(NodeId id, InetSocketAddress address) {
         List<InetSocketAddress> known = Stream.of(
-                        inLog.get(id), settings.members().get(id), reportedAddresses.get(id))
+                        logAddresses.get(id), settings.members().get(id), reportedAddresses.get(id))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
@@ -113,7 +113,7 @@ final class MemberAddresses {
     }
 
     /** Formats an address for {@link #parse}; empty if other nodes could not use it. */
-    static Optional<String> text(InetSocketAddress address) {
+    static Optional<String> format(InetSocketAddress address) {
         String host = address.getHostString();
         String written = host.contains(":") ? "[" + host + "]" : host;
         return address.getPort() == 0 ? Optional.empty() : Optional.of(written + ":" + address.getPort());

@@ -36,25 +36,25 @@ import org.slf4j.LoggerFactory;
 public final class MemberDiscovery implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
-    private static final Duration ASK_EVERY = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /**
      * How long an answer stays valid. For this long after startup, discovery completes only if all nodes have answered.
      */
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(1);
 
-    private static final int ROUNDS_PER_LINE = 50;
+    private static final int ROUNDS_PER_LOG_LINE = 50;
 
     private final Hello self;
     private final IoLoop io;
     private final PeerServer server;
     private final SortedMap<NodeId, PeerChannel> peers = new TreeMap<>();
     private final ConcurrentSkipListMap<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
-    private final Set<NodeId> asked = ConcurrentHashMap.newKeySet();
-    private final DisksSeen disks = new DisksSeen();
+    private final Set<NodeId> inFlight = ConcurrentHashMap.newKeySet();
+    private final DiskIdHistory disks = new DiskIdHistory();
     private final CompletableFuture<DiscoveryOutcome> outcome = new CompletableFuture<>();
     private final long startedNanos = System.nanoTime();
-    private Optional<ScheduledFuture<?>> rounds = Optional.empty();
+    private Optional<ScheduledFuture<?>> pollTask = Optional.empty();
     private int round;
     private volatile int level;
 
@@ -67,18 +67,19 @@ public final class MemberDiscovery implements AutoCloseable {
      */
     public MemberDiscovery(TransportSettings settings, long disk, InetSocketAddress listen, IoLoop io) {
         this.io = io;
-        SortedMap<NodeId, String> named = new TreeMap<>();
+        SortedMap<NodeId, String> addresses = new TreeMap<>();
         settings.members()
                 .forEach((id, address) ->
-                        named.put(id, MemberAddresses.text(address).orElse("")));
-        this.self = new Hello(settings.self(), disk, named, DiscoveryRules.unknown(), Optional.empty());
+                        addresses.put(id, MemberAddresses.format(address).orElse("")));
+        this.self = new Hello(settings.self(), disk, addresses, DiscoveryRules.unknownMembership(), Optional.empty());
         var memberAddresses = new MemberAddresses(settings);
         var hello = ServerInterceptors.intercept(new HelloService(), new PeerIdentity(settings, memberAddresses));
         this.server = new PeerServer(listen, hello, io, settings.limits());
-        var others = new OtherClusters(memberAddresses);
+        var mismatches = new ClusterMismatchDetector(memberAddresses);
         settings.members().forEach((id, address) -> {
             if (!id.equals(settings.self())) {
-                peers.put(id, new PeerChannel(settings, new PeerChannel.Peer(id, address), io, others, broken -> {}));
+                peers.put(
+                        id, new PeerChannel(settings, new PeerChannel.Peer(id, address), io, mismatches, broken -> {}));
             }
         });
     }
@@ -93,8 +94,8 @@ public final class MemberDiscovery implements AutoCloseable {
             server.start();
         }
         peers.values().forEach(PeerChannel::start);
-        long millis = ASK_EVERY.toMillis();
-        rounds = Optional.of(io.loop().scheduleWithFixedDelay(this::round, 0, millis, TimeUnit.MILLISECONDS));
+        long millis = POLL_INTERVAL.toMillis();
+        pollTask = Optional.of(io.loop().scheduleWithFixedDelay(this::round, 0, millis, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -114,7 +115,7 @@ public final class MemberDiscovery implements AutoCloseable {
 
     @Override
     public void close() {
-        rounds.ifPresent(each -> each.cancel(false));
+        pollTask.ifPresent(each -> each.cancel(false));
         outcome.cancel(false);
         server.close();
         peers.values().forEach(PeerChannel::close);
@@ -124,35 +125,35 @@ public final class MemberDiscovery implements AutoCloseable {
         if (outcome.isDone()) {
             return;
         }
-        peers.forEach(this::ask);
+        peers.forEach(this::poll);
         SortedMap<NodeId, Hello> fresh = new TreeMap<>();
         answers.forEach((id, answer) -> {
-            if (System.nanoTime() - answer.atNanos < FRESH.toNanos()) {
+            if (System.nanoTime() - answer.atNanos < ANSWER_LIFETIME.toNanos()) {
                 fresh.put(id, answer.hello);
             }
         });
         boolean allAnswered = fresh.size() == peers.size();
-        if (!allAnswered && System.nanoTime() - startedNanos < FRESH.toNanos()) {
+        if (!allAnswered && System.nanoTime() - startedNanos < ANSWER_LIFETIME.toNanos()) {
             return;
         }
-        switch (DiscoveryRules.state(self, fresh)) {
+        switch (DiscoveryRules.evaluate(self, fresh)) {
             case DiscoveryRules.State.Decided(DiscoveryOutcome decided) -> complete(decided);
-            case DiscoveryRules.State.Waiting(SortedSet<NodeId> silent) -> waiting(silent);
+            case DiscoveryRules.State.Waiting(SortedSet<NodeId> silent) -> logWaiting(silent);
         }
     }
 
-    private void ask(NodeId id, PeerChannel peer) {
+    private void poll(NodeId id, PeerChannel peer) {
         if (!peer.isReady()) {
             answers.remove(id);
-        } else if (asked.add(id)) {
+        } else if (inFlight.add(id)) {
             RaftServiceGrpc.newStub(peer.channel())
-                    .withDeadlineAfter(FRESH.toMillis(), TimeUnit.MILLISECONDS)
-                    .hello(self.request(), new HelloObserver(id));
+                    .withDeadlineAfter(ANSWER_LIFETIME.toMillis(), TimeUnit.MILLISECONDS)
+                    .hello(self.toRequest(), new HelloObserver(id));
         }
     }
 
-    private void waiting(SortedSet<NodeId> silent) {
-        if (round % ROUNDS_PER_LINE == 0) {
+    private void logWaiting(SortedSet<NodeId> silent) {
+        if (round % ROUNDS_PER_LOG_LINE == 0) {
             LOG.info(
                     "event=founding-waiting node={} for={} why=\"no members are known yet, and these were not heard\"",
                     self.id(),
@@ -161,9 +162,9 @@ public final class MemberDiscovery implements AutoCloseable {
         round += 1;
     }
 
-    private void saw(Hello hello) {
+    private void checkDiskId(Hello hello) {
         if (!hello.knowsMembers()) {
-            disks.saw(hello.id(), hello.disk()).ifPresent(wrong -> complete(new DiscoveryOutcome.Refused(wrong)));
+            disks.register(hello.id(), hello.disk()).ifPresent(error -> complete(new DiscoveryOutcome.Refused(error)));
         }
     }
 
@@ -185,9 +186,9 @@ public final class MemberDiscovery implements AutoCloseable {
             try {
                 Hello caller = Hello.of(request);
                 if (self.peers().containsKey(caller.id())) {
-                    saw(caller);
+                    checkDiskId(caller);
                 }
-                response.onNext(self.response());
+                response.onNext(self.toResponse());
                 response.onCompleted();
             } catch (IllegalArgumentException e) {
                 response.onError(
@@ -216,7 +217,7 @@ public final class MemberDiscovery implements AutoCloseable {
             try {
                 Hello hello = Hello.of(response);
                 level = Math.max(level, response.getLevel());
-                saw(hello);
+                checkDiskId(hello);
                 answers.put(from, new Answer(hello, System.nanoTime()));
             } catch (IllegalArgumentException e) {
                 LOG.warn("event=hello-unreadable node={} peer={} why=\"{}\"", self.id(), from, e.getMessage());
@@ -224,15 +225,15 @@ public final class MemberDiscovery implements AutoCloseable {
         }
 
         @Override
-        public void onError(Throwable why) {
-            LOG.debug("event=no-hello node={} peer={} why=\"{}\"", self.id(), from, why.toString());
+        public void onError(Throwable cause) {
+            LOG.debug("event=no-hello node={} peer={} why=\"{}\"", self.id(), from, cause.toString());
             answers.remove(from);
-            asked.remove(from);
+            inFlight.remove(from);
         }
 
         @Override
         public void onCompleted() {
-            asked.remove(from);
+            inFlight.remove(from);
         }
     }
 }

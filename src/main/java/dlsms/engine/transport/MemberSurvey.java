@@ -39,7 +39,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
      * The name that this tool sends in a Hello. It can't use the node's name, because founders record each sender's
      * disk id and the tool has no disk.
      */
-    private static final String NAME = "survey";
+    private static final String SENDER_NAME = "survey";
 
     private static final int ATTEMPTS_MAX = 4;
     private static final Duration RETRY_DELAY = Duration.ofMillis(300);
@@ -48,9 +48,9 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
      * The answer of a running node.
      *
      * @param cluster id of its cluster
-     * @param succeeds whether its cluster was recovered from the asking node's cluster without that node
+     * @param isSuccessor whether its cluster was recovered from the asking node's cluster without that node
      */
-    public record Answer(MembershipAt members, String cluster, boolean succeeds) {}
+    public record Answer(MembershipAt members, String cluster, boolean isSuccessor) {}
 
     /** Asks all nodes in parallel. Nodes that time out or have no data yet are omitted. */
     public SortedMap<NodeId, Answer> ask(Map<NodeId, InetSocketAddress> nodes) {
@@ -64,7 +64,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     }
 
     private Optional<Answer> ask(NodeId id, InetSocketAddress address) {
-        Optional<SecurePorts.Peer> secure = io.secure(id.value(), address);
+        Optional<SecurePorts.Peer> secure = io.tlsFor(id.value(), address);
         ManagedChannel channel = io.connect(
                         NettyChannelBuilder.forAddress(address.getHostString(), address.getPort()),
                         attempt -> secure.map(each -> each.secure(attempt)).orElse(attempt))
@@ -78,7 +78,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
             }
             return hello.clusterId().map(theirs -> {
                 boolean same = cluster.isEmpty() || cluster.get().equals(theirs);
-                return new Answer(hello.membership(), theirs, !same && succeeds(channel, id));
+                return new Answer(hello.membership(), theirs, !same && isSuccessor(channel, id));
             });
         } catch (StatusRuntimeException | IllegalArgumentException e) {
             return Optional.empty();
@@ -104,23 +104,23 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
 
     // Returns whether the node's cluster was recovered from the stopped node's cluster. A node reveals this only when
     // it refuses a call from that former cluster.
-    private boolean succeeds(ManagedChannel channel, NodeId id) {
+    private boolean isSuccessor(ManagedChannel channel, NodeId id) {
         try {
             hello(channel, id, cluster);
             return false;
         } catch (StatusRuntimeException e) {
             return Optional.ofNullable(e.getTrailers())
-                    .filter(trailers -> trailers.containsKey(PeerIdentity.SUCCEEDED_CLUSTER_ID))
+                    .filter(trailers -> trailers.containsKey(PeerIdentity.SUPERSEDED_CLUSTER_ID))
                     .isPresent();
         }
     }
 
-    private Hello hello(ManagedChannel channel, NodeId id, Optional<String> shown) {
+    private Hello hello(ManagedChannel channel, NodeId id, Optional<String> claimedClusterId) {
         var headers = new Metadata();
         headers.put(PeerIdentity.NODE_ID, self.value());
         headers.put(PeerIdentity.TARGET_ID, id.value());
-        shown.ifPresent(text -> headers.put(PeerIdentity.CLUSTER_ID, text));
-        var request = HelloRequest.newBuilder().setNodeId(NAME).setDisk(1);
+        claimedClusterId.ifPresent(text -> headers.put(PeerIdentity.CLUSTER_ID, text));
+        var request = HelloRequest.newBuilder().setNodeId(SENDER_NAME).setDisk(1);
         return Hello.of(RaftServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

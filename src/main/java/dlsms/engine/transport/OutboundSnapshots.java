@@ -28,41 +28,42 @@ import org.slf4j.LoggerFactory;
 final class OutboundSnapshots implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboundSnapshots.class);
-    private static final long CLOSE_MILLIS = 2_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
     private final TransportSettings settings;
     private final TransportSettings.SnapshotLimits limits;
     private final IoLoop io;
     private final Snapshots snapshots;
-    private final BiConsumer<NodeId, Boolean> outcome;
+    private final BiConsumer<NodeId, Boolean> onOutcome;
     private final AtomicLong bytes = new AtomicLong();
-    private final OncePerMinute once = new OncePerMinute();
+    private final OncePerMinute logThrottle = new OncePerMinute();
 
     // The fields below are guarded by this object's lock. A peer is never in both {@code waiting} and {@code sending}.
     private final Map<NodeId, InetSocketAddress> waiting = new LinkedHashMap<>();
-    private final SortedMap<NodeId, Sending> sending = new TreeMap<>();
-    private final SortedMap<NodeId, Kept> kept = new TreeMap<>();
+    private final SortedMap<NodeId, Sender> sending = new TreeMap<>();
+    private final SortedMap<NodeId, Resumable> resumable = new TreeMap<>();
     private boolean closed;
 
-    private record Kept(SnapshotReader reader, long untilNanos) {}
+    private record Resumable(SnapshotReader reader, long untilNanos) {}
 
     /** A thread that sends a snapshot. {@code transfer} is set after the thread has started. */
-    private static final class Sending {
+    private static final class Sender {
 
         private final Thread thread;
         private volatile Optional<SnapshotTransfer> transfer = Optional.empty();
 
-        Sending(Thread thread) {
+        Sender(Thread thread) {
             this.thread = thread;
         }
     }
 
-    OutboundSnapshots(TransportSettings settings, IoLoop io, Snapshots snapshots, BiConsumer<NodeId, Boolean> outcome) {
+    OutboundSnapshots(
+            TransportSettings settings, IoLoop io, Snapshots snapshots, BiConsumer<NodeId, Boolean> onOutcome) {
         this.settings = settings;
         this.limits = settings.limits().snapshots();
         this.io = io;
         this.snapshots = snapshots;
-        this.outcome = outcome;
+        this.onOutcome = onOutcome;
     }
 
     /** Queues a snapshot transfer, unless one to this peer is already running. */
@@ -75,12 +76,12 @@ final class OutboundSnapshots implements AutoCloseable {
 
     /** Closes the snapshots of interrupted transfers that were not resumed in time. */
     synchronized void expire() {
-        kept.values().removeIf(each -> {
-            boolean over = System.nanoTime() - each.untilNanos > 0;
-            if (over) {
+        resumable.values().removeIf(each -> {
+            boolean expired = System.nanoTime() - each.untilNanos > 0;
+            if (expired) {
                 each.reader.close();
             }
-            return over;
+            return expired;
         });
     }
 
@@ -91,36 +92,36 @@ final class OutboundSnapshots implements AutoCloseable {
     synchronized List<SnapshotTraffic.Transfer> running() {
         List<SnapshotTraffic.Transfer> running = new ArrayList<>();
         sending.forEach((to, each) -> each.transfer.ifPresent(transfer -> running.add(
-                new SnapshotTraffic.Transfer(to, true, transfer.index(), transfer.bytes(), transfer.since()))));
+                new SnapshotTraffic.Transfer(to, true, transfer.index(), transfer.bytes(), transfer.startedAt()))));
         return running;
     }
 
     /** Cancels all transfers. No snapshot is read after this method returns. */
     @Override
     public void close() {
-        List<Sending> broken;
+        List<Sender> senders;
         synchronized (this) {
             closed = true;
             waiting.clear();
-            broken = List.copyOf(sending.values());
+            senders = List.copyOf(sending.values());
         }
-        for (Sending each : broken) {
+        for (Sender each : senders) {
             each.transfer.ifPresent(SnapshotTransfer::cancel);
             join(each.thread);
         }
         synchronized (this) {
-            kept.values().forEach(each -> each.reader.close());
-            kept.clear();
+            resumable.values().forEach(each -> each.reader.close());
+            resumable.clear();
         }
     }
 
     private void startNext() {
-        while (!waiting.isEmpty() && sending.size() < limits.sendingMax() && !closed) {
+        while (!waiting.isEmpty() && sending.size() < limits.concurrentSendsMax() && !closed) {
             var next = waiting.entrySet().iterator().next();
             waiting.remove(next.getKey());
             var to = new PeerChannel.Peer(next.getKey(), next.getValue());
             Thread thread = Threads.named("snapshot-to-" + to.id()).unstarted(() -> run(to));
-            sending.put(to.id(), new Sending(thread));
+            sending.put(to.id(), new Sender(thread));
             thread.start();
         }
     }
@@ -132,19 +133,19 @@ final class OutboundSnapshots implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.warn("event=snapshot-unreadable node={} peer={} why=\"{}\"", settings.self(), to.id(), e.toString());
         } finally {
-            ended(to.id());
-            outcome.accept(to.id(), arrived);
+            onTransferEnded(to.id());
+            onOutcome.accept(to.id(), arrived);
         }
     }
 
-    private synchronized void ended(NodeId to) {
+    private synchronized void onTransferEnded(NodeId to) {
         sending.remove(to);
         startNext();
     }
 
     private SnapshotReader reader(NodeId to) {
         synchronized (this) {
-            Optional<Kept> before = Optional.ofNullable(kept.remove(to));
+            Optional<Resumable> before = Optional.ofNullable(resumable.remove(to));
             if (before.isPresent()) {
                 return before.get().reader;
             }
@@ -155,15 +156,15 @@ final class OutboundSnapshots implements AutoCloseable {
     private boolean send(PeerChannel.Peer to, SnapshotReader reader) {
         boolean mayResume = false;
         var transfer = new SnapshotTransfer(reader, limits, bytes);
-        try (var channel =
-                new PeerChannel(settings, to, io, new OtherClusters(new MemberAddresses(settings)), peer -> {})) {
-            announce(to.id(), transfer);
+        try (var channel = new PeerChannel(
+                settings, to, io, new ClusterMismatchDetector(new MemberAddresses(settings)), peer -> {})) {
+            registerTransfer(to.id(), transfer);
             long first = transfer.run(channel.channel());
-            sent(to.id(), transfer, first);
+            logSent(to.id(), transfer, first);
             return true;
         } catch (BrokenOffException e) {
             mayResume = e.mayResume();
-            brokeOff(to.id(), transfer, e);
+            logAborted(to.id(), transfer, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -172,7 +173,7 @@ final class OutboundSnapshots implements AutoCloseable {
         return false;
     }
 
-    private synchronized void announce(NodeId to, SnapshotTransfer transfer) {
+    private synchronized void registerTransfer(NodeId to, SnapshotTransfer transfer) {
         Optional.ofNullable(sending.get(to)).ifPresent(each -> each.transfer = Optional.of(transfer));
         if (closed) {
             transfer.cancel();
@@ -181,25 +182,28 @@ final class OutboundSnapshots implements AutoCloseable {
 
     private synchronized void keepOrClose(NodeId to, SnapshotReader reader, boolean mayResume) {
         if (mayResume && !closed) {
-            kept.put(to, new Kept(reader, System.nanoTime() + limits.resume().toNanos()));
+            resumable.put(
+                    to,
+                    new Resumable(
+                            reader, System.nanoTime() + limits.resumeWindow().toNanos()));
         } else {
             reader.close();
         }
     }
 
-    private void sent(NodeId to, SnapshotTransfer transfer, long first) {
+    private void logSent(NodeId to, SnapshotTransfer transfer, long first) {
         LOG.info(
                 "event=snapshot-sent node={} peer={} index={} bytes={} seconds={} from-chunk={}",
                 settings.self(),
                 to,
                 transfer.index(),
                 transfer.bytes(),
-                Duration.between(transfer.since(), Instant.now()).toMillis() / 1e3,
+                Duration.between(transfer.startedAt(), Instant.now()).toMillis() / 1e3,
                 first);
     }
 
-    private void brokeOff(NodeId to, SnapshotTransfer transfer, BrokenOffException why) {
-        once.run(
+    private void logAborted(NodeId to, SnapshotTransfer transfer, BrokenOffException cause) {
+        logThrottle.run(
                 to.value(),
                 () -> LOG.warn(
                         "event=snapshot-broke-off node={} peer={} index={} bytes={} why=\"{}\"",
@@ -207,12 +211,12 @@ final class OutboundSnapshots implements AutoCloseable {
                         to,
                         transfer.index(),
                         transfer.bytes(),
-                        why.getMessage()));
+                        cause.getMessage()));
     }
 
     private static void join(Thread thread) {
         try {
-            thread.join(CLOSE_MILLIS);
+            thread.join(CLOSE_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -26,26 +26,26 @@ import org.slf4j.LoggerFactory;
 final class PeerChannel implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerChannel.class);
-    private static final int CONNECT_MILLIS = 1_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
     /**
      * The time after which a connection attempt is abandoned, because a new attempt may succeed immediately. Longer
      * than any round trip.
      */
-    private static final Duration STUCK = Duration.ofMillis(300);
+    private static final Duration STUCK_CONNECT_THRESHOLD = Duration.ofMillis(300);
 
     private static final int FLOW_WINDOW_BYTES = 4 << 20;
 
     private final NodeId self;
     private final NodeId peer;
-    private final TransportSettings.Waits waits;
+    private final TransportSettings.Timeouts timeouts;
     private final IoLoop io;
-    private final Optional<SecurePorts.Peer> secure;
+    private final Optional<SecurePorts.Peer> tls;
     private final ManagedChannel managed;
     private final Channel channel;
     private final Backoff backoff;
-    private final AtomicLong changes = new AtomicLong();
-    private final Consumer<NodeId> broke;
+    private final AtomicLong stateChanges = new AtomicLong();
+    private final Consumer<NodeId> onBroken;
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean ready;
     private volatile boolean closedLocally;
@@ -56,26 +56,31 @@ final class PeerChannel implements AutoCloseable {
     /** A peer's name and address. */
     record Peer(NodeId id, InetSocketAddress address) {}
 
-    /** @param broke called when an established connection breaks, unless this node closed it */
-    PeerChannel(TransportSettings settings, Peer peer, IoLoop io, OtherClusters others, Consumer<NodeId> broke) {
+    /** @param onBroken called when an established connection breaks, unless this node closed it */
+    PeerChannel(
+            TransportSettings settings,
+            Peer peer,
+            IoLoop io,
+            ClusterMismatchDetector mismatches,
+            Consumer<NodeId> onBroken) {
         this.self = settings.self();
         this.peer = peer.id;
-        this.broke = broke;
-        this.waits = settings.limits().waits();
+        this.onBroken = onBroken;
+        this.timeouts = settings.limits().timeouts();
         this.io = io;
-        this.backoff = new Backoff(waits, new SplittableRandom());
-        this.secure = io.secure(peer.id.value(), peer.address);
+        this.backoff = new Backoff(timeouts, new SplittableRandom());
+        this.tls = io.tlsFor(peer.id.value(), peer.address);
         this.managed = build(settings, io, peer.address);
         this.channel = ClientInterceptors.intercept(
-                managed, PeerIdentity.toward(peer.id, settings, others, () -> wrongNodeAnswered = true));
+                managed, PeerIdentity.clientInterceptor(peer.id, settings, mismatches, () -> wrongNodeAnswered = true));
     }
 
     /** Starts to connect. Later calls have no effect. */
     void start() {
         if (started.compareAndSet(false, true)) {
-            // Another thread may already have connected through tryNow, so watch for changes from the initial state
+            // Another thread may already have connected through connectNow, so watch for changes from the initial state
             // rather than the current one.
-            managed.notifyWhenStateChanged(ConnectivityState.IDLE, this::changed);
+            managed.notifyWhenStateChanged(ConnectivityState.IDLE, this::onStateChanged);
             managed.getState(true);
         }
     }
@@ -90,15 +95,15 @@ final class PeerChannel implements AutoCloseable {
     }
 
     /**
-     * Returns whether the peer has been unreachable at this address for {@code forLong}, because there is no connection
-     * or a different node answers.
+     * Returns whether the peer has been unreachable at this address for {@code duration}, because there is no
+     * connection or a different node answers.
      */
-    boolean isUnreachable(Duration forLong) {
-        return (!ready || wrongNodeAnswered) && System.nanoTime() - readinessChangedNanos > forLong.toNanos();
+    boolean isUnreachable(Duration duration) {
+        return (!ready || wrongNodeAnswered) && System.nanoTime() - readinessChangedNanos > duration.toNanos();
     }
 
     /** Records an answer from the peer, which resets the back-off. */
-    void answered() {
+    void resetBackoff() {
         backoff.reset();
     }
 
@@ -106,7 +111,7 @@ final class PeerChannel implements AutoCloseable {
      * Connects immediately instead of waiting for the back-off. Called on every incoming peer connection, because this
      * peer may have just restarted.
      */
-    void tryNow() {
+    void connectNow() {
         if (started.get() && !ready) {
             backoff.reset();
             if (managed.getState(false) == ConnectivityState.CONNECTING && isStuck()) {
@@ -119,11 +124,11 @@ final class PeerChannel implements AutoCloseable {
     }
 
     private boolean isStuck() {
-        return System.nanoTime() - stateSinceNanos > STUCK.toNanos();
+        return System.nanoTime() - stateSinceNanos > STUCK_CONNECT_THRESHOLD.toNanos();
     }
 
     /** Closes the connection and opens a new one. */
-    void renew() {
+    void reconnect() {
         closedLocally = true;
         managed.enterIdle();
     }
@@ -137,11 +142,11 @@ final class PeerChannel implements AutoCloseable {
     private ManagedChannel build(TransportSettings settings, IoLoop io, InetSocketAddress address) {
         return io.connect(
                         NettyChannelBuilder.forAddress(address.getHostString(), address.getPort()),
-                        attempt -> secure.map(each -> each.secure(attempt)).orElse(attempt))
+                        attempt -> tls.map(each -> each.secure(attempt)).orElse(attempt))
                 .usePlaintext() // plain text for gRPC, because TLS is applied below it
                 // Ignores the system's HTTP proxy settings.
                 .proxyDetector(target -> null)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .directExecutor()
                 .flowControlWindow(FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(settings.limits().messageBytesMax())
@@ -153,9 +158,9 @@ final class PeerChannel implements AutoCloseable {
                 .build();
     }
 
-    private void changed() {
+    private void onStateChanged() {
         ConnectivityState state = managed.getState(false);
-        long change = changes.incrementAndGet();
+        long change = stateChanges.incrementAndGet();
         boolean wasReady = ready;
         ready = state == ConnectivityState.READY;
         if (ready != wasReady) {
@@ -163,22 +168,22 @@ final class PeerChannel implements AutoCloseable {
         }
         stateSinceNanos = System.nanoTime();
         switch (state) {
-            case IDLE -> later(backoff.next(), change, () -> managed.getState(true));
+            case IDLE -> scheduleUnlessChanged(backoff.next(), change, () -> managed.getState(true));
             // Left alone, gRPC would stay in this state and retry with a growing back-off.
-            case TRANSIENT_FAILURE -> later(Duration.ZERO, change, managed::enterIdle);
-            case CONNECTING -> later(waits.connect(), change, managed::enterIdle);
-            case READY -> secure.ifPresent(SecurePorts.Peer::works);
+            case TRANSIENT_FAILURE -> scheduleUnlessChanged(Duration.ZERO, change, managed::enterIdle);
+            case CONNECTING -> scheduleUnlessChanged(timeouts.connect(), change, managed::enterIdle);
+            case READY -> tls.ifPresent(SecurePorts.Peer::recordSuccess);
             case SHUTDOWN -> {
                 return;
             }
         }
-        managed.notifyWhenStateChanged(state, this::changed);
+        managed.notifyWhenStateChanged(state, this::onStateChanged);
     }
 
     private void onReadinessChanged() {
         readinessChangedNanos = System.nanoTime();
         if (!ready && !closedLocally) {
-            broke.accept(peer);
+            onBroken.accept(peer);
         }
         closedLocally = false;
         if (managed.isShutdown()) {
@@ -188,9 +193,9 @@ final class PeerChannel implements AutoCloseable {
     }
 
     /** Runs the action after the delay, unless the connection's state has changed by then. */
-    private void later(Duration delay, long change, Runnable action) {
+    private void scheduleUnlessChanged(Duration delay, long change, Runnable action) {
         Runnable unlessChanged = () -> {
-            if (changes.get() == change) {
+            if (stateChanges.get() == change) {
                 action.run();
             }
         };

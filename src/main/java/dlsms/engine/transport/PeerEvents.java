@@ -13,25 +13,25 @@ import java.util.function.Supplier;
 /**
  * The callbacks through which the transport talks to the node. They run on the I/O thread, so they must not block.
  *
- * @param received a message from a peer arrived
- * @param lost a connection to or from a peer broke
- * @param snapshotSent a snapshot transfer completed or failed
- * @param snapshotReceived a snapshot from a peer is complete
+ * @param onMessage a message from a peer arrived
+ * @param onPeerLost a connection to or from a peer broke
+ * @param onSnapshotSent a snapshot transfer completed or failed
+ * @param onSnapshotReceived a snapshot from a peer is complete
  * @param commitIndex supplies this node's commit index; snapshots up to that index aren't needed
- * @param reported a peer reported its state
- * @param report supplies the report about this node's state
+ * @param onPeerReport a peer reported its state
+ * @param ownReport supplies the report about this node's state
  */
 public record PeerEvents(
-        BiConsumer<NodeId, Message> received,
-        Consumer<NodeId> lost,
-        BiConsumer<NodeId, Boolean> snapshotSent,
-        Consumer<SnapshotMeta> snapshotReceived,
+        BiConsumer<NodeId, Message> onMessage,
+        Consumer<NodeId> onPeerLost,
+        BiConsumer<NodeId, Boolean> onSnapshotSent,
+        Consumer<SnapshotMeta> onSnapshotReceived,
         LongSupplier commitIndex,
-        Consumer<StateReport> reported,
-        Supplier<StateReport> report) {
+        Consumer<StateReport> onPeerReport,
+        Supplier<StateReport> ownReport) {
 
     /** Callbacks that ignore all events, used until the node exists. */
-    static final PeerEvents UNHEARD = new PeerEvents(
+    static final PeerEvents NONE = new PeerEvents(
             (from, message) -> {},
             peer -> {},
             (to, arrived) -> {},
@@ -43,12 +43,12 @@ public record PeerEvents(
     /** Returns callbacks that pass the events to {@code node}. */
     public static PeerEvents of(Node node) {
         return new PeerEvents(
-                node::received,
-                node::peerLost,
-                node::snapshotSent,
-                node::snapshotReceived,
+                node::receive,
+                node::onPeerLost,
+                node::onSnapshotSent,
+                node::onSnapshotReceived,
                 () -> node.status().commitIndex(),
-                node::reported,
-                node::report);
+                node::onPeerReport,
+                node::stateReport);
     }
 }

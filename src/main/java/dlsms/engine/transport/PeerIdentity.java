@@ -44,7 +44,7 @@ final class PeerIdentity implements ServerInterceptor {
      * An additional trailer, sent if the refusing node's cluster was recovered from the caller's cluster without the
      * caller.
      */
-    static final Metadata.Key<String> SUCCEEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
+    static final Metadata.Key<String> SUPERSEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
 
     /** The header that carries the caller's own configured address. */
     static final Metadata.Key<String> ADDRESS = key("x-dlsms-peer-address");
@@ -56,15 +56,15 @@ final class PeerIdentity implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(PeerIdentity.class);
 
     /** Methods that only members may call. */
-    private static final Set<String> FOR_MEMBERS = Set.of(
+    private static final Set<String> MEMBER_ONLY_METHODS = Set.of(
             RaftServiceGrpc.getForwardMethod().getFullMethodName(),
             RaftServiceGrpc.getReportMethod().getFullMethodName());
 
-    private static final String HELLO = RaftServiceGrpc.getHelloMethod().getFullMethodName();
+    private static final String HELLO_METHOD = RaftServiceGrpc.getHelloMethod().getFullMethodName();
 
     private final TransportSettings settings;
     private final MemberAddresses memberAddresses;
-    private final OncePerMinute once = new OncePerMinute();
+    private final OncePerMinute logThrottle = new OncePerMinute();
 
     PeerIdentity(TransportSettings settings, MemberAddresses memberAddresses) {
         this.settings = settings;
@@ -79,12 +79,12 @@ final class PeerIdentity implements ServerInterceptor {
     /**
      * Returns an interceptor that adds this node's identity to all calls to {@code target}.
      *
-     * @param others receives the cluster id of a node that refuses a call
-     * @param stranger called if a node other than {@code target} answers
+     * @param mismatches receives the cluster id of a node that refuses a call
+     * @param onWrongNode called if a node other than {@code target} answers
      */
-    static ClientInterceptor toward(
-            NodeId target, TransportSettings settings, OtherClusters others, Runnable stranger) {
-        Optional<String> address = MemberAddresses.text(settings.members().get(settings.self()));
+    static ClientInterceptor clientInterceptor(
+            NodeId target, TransportSettings settings, ClusterMismatchDetector mismatches, Runnable onWrongNode) {
+        Optional<String> address = MemberAddresses.format(settings.members().get(settings.self()));
         return new ClientInterceptor() {
             @Override
             public <A, B> ClientCall<A, B> interceptCall(
@@ -97,7 +97,9 @@ final class PeerIdentity implements ServerInterceptor {
                         settings.clusterId().get().ifPresent(id -> headers.put(CLUSTER_ID, id));
                         address.ifPresent(text -> headers.put(ADDRESS, text));
                         writeMetadata(settings.peerMetadata(), headers);
-                        super.start(watched(listener, target, others, stranger, settings.peerMetadata()), headers);
+                        super.start(
+                                watchResponses(listener, target, mismatches, onWrongNode, settings.peerMetadata()),
+                                headers);
                     }
                 };
             }
@@ -113,14 +115,14 @@ final class PeerIdentity implements ServerInterceptor {
 
     private static void readMetadata(PeerMetadata peerMetadata, NodeId peer, Metadata headers) {
         Optional.ofNullable(headers.get(PEER_METADATA))
-                .ifPresent(text -> peerMetadata.heard().accept(peer, text));
+                .ifPresent(text -> peerMetadata.onReceived().accept(peer, text));
     }
 
-    private static <B> ClientCall.Listener<B> watched(
+    private static <B> ClientCall.Listener<B> watchResponses(
             ClientCall.Listener<B> listener,
             NodeId target,
-            OtherClusters others,
-            Runnable stranger,
+            ClusterMismatchDetector mismatches,
+            Runnable onWrongNode,
             PeerMetadata peerMetadata) {
         return new SimpleForwardingClientCallListener<>(listener) {
             @Override
@@ -131,10 +133,10 @@ final class PeerIdentity implements ServerInterceptor {
 
             @Override
             public void onClose(Status status, Metadata trailers) {
-                Optional.ofNullable(trailers.get(OTHER_CLUSTER_ID)).ifPresent(id -> others.refusedBy(target, id));
-                Optional.ofNullable(trailers.get(SUCCEEDED_CLUSTER_ID)).ifPresent(others::succeeded);
+                Optional.ofNullable(trailers.get(OTHER_CLUSTER_ID)).ifPresent(id -> mismatches.onRefused(target, id));
+                Optional.ofNullable(trailers.get(SUPERSEDED_CLUSTER_ID)).ifPresent(mismatches::superseded);
                 if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
-                    stranger.run();
+                    onWrongNode.run();
                 }
                 super.onClose(status, trailers);
             }
@@ -144,14 +146,14 @@ final class PeerIdentity implements ServerInterceptor {
     @Override
     public <A, B> ServerCall.Listener<A> interceptCall(
             ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
-        Optional<NodeId> caller = name(headers.get(NODE_ID));
+        Optional<NodeId> caller = parseNodeId(headers.get(NODE_ID));
         var trailers = new Metadata();
         String method = call.getMethodDescriptor().getFullMethodName();
-        Optional<Status> refusal =
-                refusal(caller, headers, trailers).or(() -> stranger(caller.orElseThrow(), method, headers));
+        Optional<Status> refusal = checkIdentity(caller, headers, trailers)
+                .or(() -> checkMembership(caller.orElseThrow(), method, headers));
         if (refusal.isPresent()) {
             Status status = refusal.get();
-            once.run(
+            logThrottle.run(
                     headers.get(NODE_ID) + status.getCode(),
                     () -> LOG.warn(
                             "event=peer-refused node={} method={} why=\"{}\"",
@@ -161,13 +163,13 @@ final class PeerIdentity implements ServerInterceptor {
             call.close(status, trailers);
             return new ServerCall.Listener<>() {};
         }
-        memberAddresses.heard(caller.orElseThrow(), headers.get(ADDRESS), call.getAuthority());
+        memberAddresses.recordCall(caller.orElseThrow(), headers.get(ADDRESS), call.getAuthority());
         readMetadata(settings.peerMetadata(), caller.orElseThrow(), headers);
         Context context = Context.current().withValue(CALLER, caller.orElseThrow());
-        return Contexts.interceptCall(context, answering(call), headers, next);
+        return Contexts.interceptCall(context, withResponseMetadata(call), headers, next);
     }
 
-    private <A, B> ServerCall<A, B> answering(ServerCall<A, B> call) {
+    private <A, B> ServerCall<A, B> withResponseMetadata(ServerCall<A, B> call) {
         return new SimpleForwardingServerCall<>(call) {
             @Override
             public void sendHeaders(Metadata headers) {
@@ -177,7 +179,7 @@ final class PeerIdentity implements ServerInterceptor {
         };
     }
 
-    private Optional<Status> refusal(Optional<NodeId> caller, Metadata headers, Metadata trailers) {
+    private Optional<Status> checkIdentity(Optional<NodeId> caller, Metadata headers, Metadata trailers) {
         if (caller.isEmpty() || caller.get().equals(settings.self())) {
             return Optional.of(
                     Status.PERMISSION_DENIED.withDescription("this port serves the other nodes of the cluster only"));
@@ -191,7 +193,7 @@ final class PeerIdentity implements ServerInterceptor {
         if (ours.isPresent() && theirs.isPresent() && !ours.equals(theirs)) {
             trailers.put(OTHER_CLUSTER_ID, ours.get());
             if (settings.formerClusterIds().get().contains(theirs.get())) {
-                trailers.put(SUCCEEDED_CLUSTER_ID, theirs.get());
+                trailers.put(SUPERSEDED_CLUSTER_ID, theirs.get());
             }
             return Optional.of(Status.FAILED_PRECONDITION.withDescription(
                     caller.get() + " belongs to another cluster than " + settings.self()));
@@ -199,20 +201,20 @@ final class PeerIdentity implements ServerInterceptor {
         return Optional.empty();
     }
 
-    private Optional<Status> stranger(NodeId caller, String method, Metadata headers) {
-        if (memberAddresses.contains(caller) || method.equals(HELLO)) {
+    private Optional<Status> checkMembership(NodeId caller, String method, Metadata headers) {
+        if (memberAddresses.contains(caller) || method.equals(HELLO_METHOD)) {
             return Optional.empty();
         }
         Optional<String> ours = settings.clusterId().get();
         boolean sameCluster = ours.isEmpty() || ours.get().equals(headers.get(CLUSTER_ID));
-        if (sameCluster && !FOR_MEMBERS.contains(method)) {
+        if (sameCluster && !MEMBER_ONLY_METHODS.contains(method)) {
             return Optional.empty();
         }
         return Optional.of(Status.PERMISSION_DENIED.withDescription(
                 caller + " is no member of the cluster that " + settings.self() + " belongs to"));
     }
 
-    private static Optional<NodeId> name(String value) {
+    private static Optional<NodeId> parseNodeId(String value) {
         try {
             return Optional.ofNullable(value).map(NodeId::new);
         } catch (IllegalArgumentException e) {

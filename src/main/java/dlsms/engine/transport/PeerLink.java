@@ -39,33 +39,33 @@ import org.slf4j.LoggerFactory;
 final class PeerLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
-    private static final int READY_BYTES = 1 << 20;
+    private static final int READY_THRESHOLD_BYTES = 1 << 20;
 
     private final TransportSettings settings;
     private final NodeId peer;
     private final PeerChannel channel;
-    private final BiConsumer<NodeId, Message> received;
+    private final BiConsumer<NodeId, Message> receiver;
     private final RaftServiceGrpc.RaftServiceStub stub;
     private final Backoff backoff;
-    private final OncePerMinute once = new OncePerMinute();
+    private final OncePerMinute logThrottle = new OncePerMinute();
     private volatile Optional<AppendStream> appends = Optional.empty();
-    private volatile long openAfterNanos = System.nanoTime();
+    private volatile long reopenAtNanos = System.nanoTime();
     private volatile boolean closed;
 
-    PeerLink(TransportSettings settings, NodeId peer, PeerChannel channel, BiConsumer<NodeId, Message> received) {
+    PeerLink(TransportSettings settings, NodeId peer, PeerChannel channel, BiConsumer<NodeId, Message> receiver) {
         this.settings = settings;
         this.peer = peer;
         this.channel = channel;
-        this.received = received;
-        this.stub = RaftServiceGrpc.newStub(channel.channel()).withOnReadyThreshold(READY_BYTES);
-        this.backoff = new Backoff(settings.limits().waits(), new SplittableRandom());
+        this.receiver = receiver;
+        this.stub = RaftServiceGrpc.newStub(channel.channel()).withOnReadyThreshold(READY_THRESHOLD_BYTES);
+        this.backoff = new Backoff(settings.limits().timeouts(), new SplittableRandom());
     }
 
     void append(AppendEntriesRequest request) {
         if (!channel.isReady()) {
             return;
         }
-        if (appends.isEmpty() && System.nanoTime() - openAfterNanos >= 0) {
+        if (appends.isEmpty() && System.nanoTime() - reopenAtNanos >= 0) {
             var stream = new AppendStream();
             appends = Optional.of(stream);
             stub.appendEntries(stream);
@@ -75,15 +75,15 @@ final class PeerLink {
 
     void requestVote(VoteRequest request) {
         if (channel.isReady()) {
-            long millis = settings.limits().waits().vote().toMillis();
-            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).requestVote(request, new VoteAnswer());
+            long millis = settings.limits().timeouts().vote().toMillis();
+            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).requestVote(request, new VoteObserver());
         }
     }
 
     void timeoutNow(TimeoutNowRequest request) {
         if (channel.isReady()) {
-            long millis = settings.limits().waits().vote().toMillis();
-            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).timeoutNow(request, new Ignored<>());
+            long millis = settings.limits().timeouts().vote().toMillis();
+            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).timeoutNow(request, new IgnoringObserver<>());
         }
     }
 
@@ -91,9 +91,9 @@ final class PeerLink {
     CompletableFuture<Optional<Peers.ClockReport>> readClock() {
         var answer = new CompletableFuture<Optional<Peers.ClockReport>>();
         if (channel.isReady()) {
-            long millis = settings.limits().waits().vote().toMillis();
+            long millis = settings.limits().timeouts().vote().toMillis();
             stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
-                    .readClock(ReadClockRequest.getDefaultInstance(), new ClockAnswer(answer));
+                    .readClock(ReadClockRequest.getDefaultInstance(), new ClockObserver(answer));
         } else {
             answer.completeExceptionally(new IllegalStateException("there is no connection to " + peer));
         }
@@ -103,21 +103,21 @@ final class PeerLink {
     /** Asks the peer to count a sign-in attempt. Fails if the peer doesn't answer, or its release lacks this method. */
     CompletableFuture<CountAttemptResponse> countAttempt(CountAttemptRequest request) {
         var answer = new CompletableFuture<CountAttemptResponse>();
-        long millis = settings.limits().waits().vote().toMillis();
-        stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).countAttempt(request, new OneAnswer<>(answer));
+        long millis = settings.limits().timeouts().vote().toMillis();
+        stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).countAttempt(request, new UnaryObserver<>(answer));
         return answer;
     }
 
     CompletableFuture<Optional<byte[]>> diagnose(Duration timeout) {
         var answer = new CompletableFuture<DiagnoseResponse>();
-        stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new OneAnswer<>(answer));
+        stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new UnaryObserver<>(answer));
         return ifImplemented(
                 answer.thenApply(response -> response.getDiagnosis().toByteArray()));
     }
 
     CompletableFuture<Optional<byte[]>> readHealth(Duration timeout) {
         var answer = new CompletableFuture<ReadHealthResponse>();
-        stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new OneAnswer<>(answer));
+        stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new UnaryObserver<>(answer));
         return ifImplemented(answer.thenApply(response -> response.getRecord().toByteArray()));
     }
 
@@ -132,14 +132,15 @@ final class PeerLink {
      * Closes an unresponsive stream together with its connection, because TCP may take minutes to detect a dead peer.
      * Also closes a stream that was opened before this node knew its cluster id, so that the peer can compare the ids.
      */
-    void check() {
-        long silenceNanos = settings.limits().waits().silence().toNanos();
+    void checkStream() {
+        long silenceNanos = settings.limits().timeouts().idle().toNanos();
         appends.filter(stream -> stream.isSilent(silenceNanos)).ifPresent(stream -> {
             warn("peer-silent", new IllegalStateException("it answers nothing, connecting anew"));
             stream.cancel("the peer answers nothing");
-            channel.renew();
+            channel.reconnect();
         });
-        appends.filter(stream -> !stream.openedAs.equals(settings.clusterId().get()))
+        appends.filter(stream ->
+                        !stream.clusterIdAtOpen.equals(settings.clusterId().get()))
                 .ifPresent(AppendStream::complete);
     }
 
@@ -148,43 +149,43 @@ final class PeerLink {
         closed = true;
     }
 
-    private void broke(AppendStream stream, Throwable why) {
+    private void onStreamBroken(AppendStream stream, Throwable cause) {
         if (appends.filter(current -> current == stream).isPresent()) {
-            openAfterNanos = System.nanoTime() + backoff.next().toNanos();
+            reopenAtNanos = System.nanoTime() + backoff.next().toNanos();
             appends = Optional.empty();
-            logStreamEnd(why);
+            logStreamEnd(cause);
         }
     }
 
     /** Logs why a stream ended. A stream that ends together with its connection is logged only at debug level. */
-    private void logStreamEnd(Throwable why) {
-        Status.Code code = Status.fromThrowable(why).getCode();
+    private void logStreamEnd(Throwable cause) {
+        Status.Code code = Status.fromThrowable(cause).getCode();
         if (code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED) {
-            LOG.debug("event=append-stream-broke node={} peer={} why=\"{}\"", settings.self(), peer, why.toString());
+            LOG.debug("event=append-stream-broke node={} peer={} why=\"{}\"", settings.self(), peer, cause.toString());
         } else {
-            warn("append-stream-broke", why);
+            warn("append-stream-broke", cause);
         }
     }
 
-    private void warn(String what, Throwable why) {
+    private void warn(String event, Throwable cause) {
         if (closed) {
             return;
         }
-        once.run(
-                what,
-                () -> LOG.warn("event={} node={} peer={} why=\"{}\"", what, settings.self(), peer, why.toString()));
+        logThrottle.run(
+                event,
+                () -> LOG.warn("event={} node={} peer={} why=\"{}\"", event, settings.self(), peer, cause.toString()));
     }
 
     private void deliver(Message message) {
         backoff.reset();
-        channel.answered();
-        received.accept(peer, message);
+        channel.resetBackoff();
+        receiver.accept(peer, message);
     }
 
     /** A stream of entries to the peer, with the peer's answers. */
     private final class AppendStream implements ClientResponseObserver<AppendEntriesRequest, AppendEntriesResponse> {
 
-        private final Optional<String> openedAs = settings.clusterId().get();
+        private final Optional<String> clusterIdAtOpen = settings.clusterId().get();
         private ClientCallStreamObserver<AppendEntriesRequest> call;
         private StreamSender<AppendEntriesRequest> sender;
         // When the oldest unanswered request was sent; 0 if none is known to be outstanding.
@@ -214,56 +215,56 @@ final class PeerLink {
             appends = Optional.empty();
         }
 
-        void cancel(String why) {
-            sender.drop();
-            call.cancel(why, null);
+        void cancel(String cause) {
+            sender.discard();
+            call.cancel(cause, null);
         }
 
         @Override
         public void onNext(AppendEntriesResponse response) {
             unansweredSinceNanos = 0;
             try {
-                deliver(WireMessages.answered(response));
+                deliver(WireMessages.appendResponse(response));
             } catch (IllegalArgumentException e) {
                 cancel("an answer that can't be: " + e.getMessage());
             }
         }
 
         @Override
-        public void onError(Throwable why) {
-            sender.drop();
-            broke(this, why);
+        public void onError(Throwable cause) {
+            sender.discard();
+            onStreamBroken(this, cause);
         }
 
         @Override
         public void onCompleted() {
             sender.complete();
-            broke(this, new IllegalStateException("the peer ended it"));
+            onStreamBroken(this, new IllegalStateException("the peer ended it"));
         }
     }
 
-    private final class VoteAnswer implements StreamObserver<VoteResponse> {
+    private final class VoteObserver implements StreamObserver<VoteResponse> {
 
         @Override
         public void onNext(VoteResponse response) {
             try {
-                deliver(WireMessages.voted(response));
+                deliver(WireMessages.voteResponse(response));
             } catch (IllegalArgumentException e) {
                 warn("vote-unreadable", e);
             }
         }
 
         @Override
-        public void onError(Throwable why) {
+        public void onError(Throwable cause) {
             // The vote was not granted or was lost. The candidate will ask again.
-            LOG.debug("event=no-vote node={} peer={} why=\"{}\"", settings.self(), peer, why.toString());
+            LOG.debug("event=no-vote node={} peer={} why=\"{}\"", settings.self(), peer, cause.toString());
         }
 
         @Override
         public void onCompleted() {}
     }
 
-    private record OneAnswer<T>(CompletableFuture<T> answer) implements StreamObserver<T> {
+    private record UnaryObserver<T>(CompletableFuture<T> answer) implements StreamObserver<T> {
 
         @Override
         public void onNext(T response) {
@@ -271,15 +272,15 @@ final class PeerLink {
         }
 
         @Override
-        public void onError(Throwable why) {
-            answer.completeExceptionally(why);
+        public void onError(Throwable cause) {
+            answer.completeExceptionally(cause);
         }
 
         @Override
         public void onCompleted() {}
     }
 
-    private record ClockAnswer(CompletableFuture<Optional<Peers.ClockReport>> answer)
+    private record ClockObserver(CompletableFuture<Optional<Peers.ClockReport>> answer)
             implements StreamObserver<ReadClockResponse> {
 
         @Override
@@ -292,11 +293,11 @@ final class PeerLink {
         }
 
         @Override
-        public void onError(Throwable why) {
-            if (Status.fromThrowable(why).getCode() == Status.Code.UNIMPLEMENTED) {
+        public void onError(Throwable cause) {
+            if (Status.fromThrowable(cause).getCode() == Status.Code.UNIMPLEMENTED) {
                 answer.complete(Optional.empty());
             } else {
-                answer.completeExceptionally(why);
+                answer.completeExceptionally(cause);
             }
         }
 
@@ -304,13 +305,13 @@ final class PeerLink {
         public void onCompleted() {}
     }
 
-    private static final class Ignored<T extends MessageLite> implements StreamObserver<T> {
+    private static final class IgnoringObserver<T extends MessageLite> implements StreamObserver<T> {
 
         @Override
         public void onNext(T response) {}
 
         @Override
-        public void onError(Throwable why) {}
+        public void onError(Throwable cause) {}
 
         @Override
         public void onCompleted() {}

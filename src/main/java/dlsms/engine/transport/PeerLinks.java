@@ -33,30 +33,30 @@ import org.slf4j.LoggerFactory;
 public final class PeerLinks implements Peers, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
-    private static final long CHECK_MILLIS = 100;
+    private static final long CHECK_INTERVAL_MILLIS = 100;
 
     /** How long to try one address of a peer before moving on to its next address. */
-    private static final Duration NEXT_ADDRESS_AFTER = Duration.ofSeconds(1);
+    private static final Duration ADDRESS_TIMEOUT = Duration.ofSeconds(1);
 
     private final TransportSettings settings;
     private final IoLoop io;
-    private final OtherClusters others;
+    private final ClusterMismatchDetector mismatches;
     private final MemberAddresses memberAddresses;
     private final ConcurrentSkipListMap<NodeId, Link> links = new ConcurrentSkipListMap<>();
     private final InboundCalls inbound = new InboundCalls();
     private final Optional<OutboundSnapshots> outboundSnapshots;
     private final Optional<InboundSnapshots> inboundSnapshots;
-    private final PeerLossDetector losses =
-            new PeerLossDetector(this::isConnected, peer -> events().lost().accept(peer));
+    private final PeerLossDetector losses = new PeerLossDetector(
+            this::isConnected, peer -> events().onPeerLost().accept(peer));
     private final StateReports reports = new StateReports(
-            () -> events().report().get(), report -> events().reported().accept(report));
-    private final AttemptCounts attempts = new AttemptCounts(System::nanoTime);
-    private volatile PeerEvents events = PeerEvents.UNHEARD;
+            () -> events().ownReport().get(), report -> events().onPeerReport().accept(report));
+    private final SignInAttemptCounter attempts = new SignInAttemptCounter(System::nanoTime);
+    private volatile PeerEvents events = PeerEvents.NONE;
     private volatile boolean started;
     private volatile boolean closing;
-    private Optional<ScheduledFuture<?>> checks = Optional.empty();
-    private final OncePerMinute once = new OncePerMinute();
-    private final AtomicInteger handedOver = new AtomicInteger(); // number of message lists queued for the I/O thread
+    private Optional<ScheduledFuture<?>> checkTask = Optional.empty();
+    private final OncePerMinute logThrottle = new OncePerMinute();
+    private final AtomicInteger queuedSends = new AtomicInteger(); // number of message lists queued for the I/O thread
 
     private record Link(InetSocketAddress address, PeerChannel channel, PeerLink peer, ForwardLink forward) {
 
@@ -79,15 +79,15 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     private PeerLinks(TransportSettings settings, IoLoop io, Optional<Snapshots> snapshots) {
-        this.outboundSnapshots = snapshots.map(each -> new OutboundSnapshots(settings, io, each, this::snapshotSent));
+        this.outboundSnapshots = snapshots.map(each -> new OutboundSnapshots(settings, io, each, this::onSnapshotSent));
         this.inboundSnapshots = snapshots.map(each -> new InboundSnapshots(settings, each, this::events));
         this.settings = settings;
         this.io = io;
         this.memberAddresses = new MemberAddresses(settings);
-        this.others = new OtherClusters(memberAddresses, settings.formerClusterIds());
+        this.mismatches = new ClusterMismatchDetector(memberAddresses, settings.formerClusterIds());
         settings.members().forEach((id, address) -> {
             if (!id.equals(settings.self())) {
-                links.put(id, link(id, address));
+                links.put(id, createLink(id, address));
             }
         });
     }
@@ -97,8 +97,9 @@ public final class PeerLinks implements Peers, AutoCloseable {
         this.events = events;
         started = true;
         links.values().forEach(link -> link.channel.start());
-        checks = Optional.of(
-                io.loop().scheduleWithFixedDelay(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS));
+        checkTask = Optional.of(io.loop()
+                .scheduleWithFixedDelay(
+                        this::checkLinks, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -106,21 +107,21 @@ public final class PeerLinks implements Peers, AutoCloseable {
      */
     @Override
     public void send(List<Envelope> messages) {
-        if (handedOver.incrementAndGet() > settings.limits().sendQueueMessagesMax()) {
-            handedOver.decrementAndGet();
-            once.run(
+        if (queuedSends.incrementAndGet() > settings.limits().sendQueueMessagesMax()) {
+            queuedSends.decrementAndGet();
+            logThrottle.run(
                     "io-behind",
                     () -> LOG.warn("event=messages-dropped node={} why=\"the I/O thread is behind\"", settings.self()));
             return;
         }
         io.execute(() -> {
-            handedOver.decrementAndGet();
+            queuedSends.decrementAndGet();
             sendNow(messages);
         });
     }
 
     private void sendNow(List<Envelope> messages) {
-        var appends = new AppendRequests(settings.self().value());
+        var appends = new AppendRequestCache(settings.self().value());
         for (Envelope envelope : messages) {
             NodeId to = envelope.to();
             Optional.ofNullable(links.get(to)).ifPresent(link -> send(to, link, envelope.message(), appends));
@@ -146,7 +147,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
      * Counts a sign-in attempt for the whole cluster, on the leader. If the leader can't do so, this node counts the
      * attempt locally. The future never fails.
      */
-    public CompletableFuture<Duration> countAttempt(Optional<NodeId> leader, AttemptCounts.Attempt attempt) {
+    public CompletableFuture<Duration> countAttempt(Optional<NodeId> leader, SignInAttemptCounter.Attempt attempt) {
         CountAttemptRequest request = attempt.request();
         return leader.map(links::get)
                 .map(link -> link.peer.countAttempt(request))
@@ -172,7 +173,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
     }
 
-    AttemptCounts attempts() {
+    SignInAttemptCounter attempts() {
         return attempts;
     }
 
@@ -187,8 +188,8 @@ public final class PeerLinks implements Peers, AutoCloseable {
      * Returns a future that completes with the id of another cluster if a majority of the members belong to it. This
      * node then has the wrong data and must stop.
      */
-    public CompletableFuture<String> outvoted() {
-        return others.outvoted();
+    public CompletableFuture<String> foreignMajority() {
+        return mismatches.foreignMajority();
     }
 
     /** Returns the peers' current state reports, by node name. Nodes that don't report are omitted. Thread-safe. */
@@ -197,27 +198,27 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
-    public CompletableFuture<String> succeeded() {
-        return others.succeeded();
+    public CompletableFuture<String> superseded() {
+        return mismatches.superseded();
     }
 
     /**
      * Returns the address at which {@code member}, possibly this node, is currently reachable; empty if it is
      * unreachable or the address is unknown.
      */
-    public Optional<String> reachedAt(NodeId member) {
+    public Optional<String> reachableAddress(NodeId member) {
         return member.equals(settings.self())
-                ? memberAddresses.calledAs()
+                ? memberAddresses.observedOwnAddress()
                 : Optional.ofNullable(links.get(member))
                         .filter(link -> link.channel.isReady() && !link.channel.isUnreachable(Duration.ZERO))
-                        .flatMap(link -> MemberAddresses.text(link.address));
+                        .flatMap(link -> MemberAddresses.format(link.address));
     }
 
     /** Closes all connections and answers all forwarded proposals that are still open. */
     @Override
     public void close() {
         closing = true;
-        checks.ifPresent(check -> check.cancel(false));
+        checkTask.ifPresent(check -> check.cancel(false));
         outboundSnapshots.ifPresent(OutboundSnapshots::close);
         inboundSnapshots.ifPresent(InboundSnapshots::close);
         links.values().forEach(link -> link.close().awaitUninterruptibly(1, TimeUnit.SECONDS));
@@ -227,21 +228,21 @@ public final class PeerLinks implements Peers, AutoCloseable {
      * Retries all broken connections. Called when a node connects to the peer port, because a peer that was down may be
      * back. Thread-safe.
      */
-    public void somebodyConnected() {
-        links.values().forEach(link -> link.channel.tryNow());
+    public void onInboundConnection() {
+        links.values().forEach(link -> link.channel.connectNow());
     }
 
     /** Delivers a peer's message to this node. Thread-safe. */
-    void received(NodeId from, Message message) {
-        losses.heard(from);
-        events.received().accept(from, message);
+    void receive(NodeId from, Message message) {
+        losses.onMessage(from);
+        events.onMessage().accept(from, message);
     }
 
     /** Reports that a connection to or from a peer broke unexpectedly. Thread-safe. */
-    void broke(NodeId peer) {
+    void onConnectionBroken(NodeId peer) {
         if (!closing) {
-            settings.peerMetadata().heard().accept(peer, "");
-            losses.broke(peer);
+            settings.peerMetadata().onReceived().accept(peer, "");
+            losses.onConnectionBroken(peer);
         }
     }
 
@@ -265,24 +266,26 @@ public final class PeerLinks implements Peers, AutoCloseable {
         return inbound;
     }
 
-    private Link link(NodeId id, InetSocketAddress address) {
-        var channel = new PeerChannel(settings, new PeerChannel.Peer(id, address), io, others, this::broke);
+    private Link createLink(NodeId id, InetSocketAddress address) {
+        var channel =
+                new PeerChannel(settings, new PeerChannel.Peer(id, address), io, mismatches, this::onConnectionBroken);
         return new Link(
                 address,
                 channel,
-                new PeerLink(settings, id, channel, this::received),
-                new ForwardLink(settings.limits(), id, channel, io.loop(), this::received));
+                new PeerLink(settings, id, channel, this::receive),
+                new ForwardLink(settings.limits(), id, channel, io.loop(), this::receive));
     }
 
-    private void send(NodeId to, Link link, Message message, AppendRequests appends) {
+    private void send(NodeId to, Link link, Message message, AppendRequestCache appends) {
         switch (message) {
             case Message.Append append -> link.peer.append(appends.of(append));
             case Message.RequestVote vote ->
-                link.peer.requestVote(WireMessages.vote(vote, settings.self().value()));
+                link.peer.requestVote(
+                        WireMessages.voteRequest(vote, settings.self().value()));
             case Message.TimeoutNow(long term) ->
                 link.peer.timeoutNow(
                         TimeoutNowRequest.newBuilder().setTerm(term).build());
-            case Message.ReadRequest read -> link.forward.read(WireMessages.read(read));
+            case Message.ReadRequest read -> link.forward.read(WireMessages.readRequest(read));
             case Message.Appended appended -> inbound.answer(to, WireMessages.appended(appended));
             case Message.AppendRejected rejected -> inbound.answer(to, WireMessages.rejected(rejected));
             case Message.Vote vote -> inbound.answer(to, vote);
@@ -290,13 +293,13 @@ public final class PeerLinks implements Peers, AutoCloseable {
         }
     }
 
-    private void check() {
+    private void checkLinks() {
         links.forEach((id, link) -> {
-            link.peer.check();
+            link.peer.checkStream();
             link.forward.expire();
-            reports.ask(id, link.channel);
-            if (link.channel.isUnreachable(NEXT_ADDRESS_AFTER) && memberAddresses.contains(id)) {
-                memberAddresses.elsewhere(id, link.address).ifPresent(address -> connect(id, address));
+            reports.pollIfDue(id, link.channel);
+            if (link.channel.isUnreachable(ADDRESS_TIMEOUT) && memberAddresses.contains(id)) {
+                memberAddresses.nextAddress(id, link.address).ifPresent(address -> connect(id, address));
             }
         });
         outboundSnapshots.ifPresent(OutboundSnapshots::expire);
@@ -308,7 +311,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
         if (link.isPresent() && outboundSnapshots.isPresent()) {
             outboundSnapshots.get().send(new PeerChannel.Peer(to, link.get().address));
         } else {
-            snapshotSent(to, false);
+            onSnapshotSent(to, false);
         }
     }
 
@@ -323,16 +326,16 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 List.copyOf(running));
     }
 
-    private void snapshotSent(NodeId to, boolean arrived) {
-        events.snapshotSent().accept(to, arrived);
+    private void onSnapshotSent(NodeId to, boolean arrived) {
+        events.onSnapshotSent().accept(to, arrived);
     }
 
     @Override
-    public void members(Membership membership) {
-        memberAddresses.changed(membership).forEach(this::connect);
+    public void updateMembers(Membership membership) {
+        memberAddresses.update(membership).forEach(this::connect);
         links.forEach((id, link) -> {
             if (!memberAddresses.contains(id)) {
-                long millis = settings.limits().waits().farewell().toMillis();
+                long millis = settings.limits().timeouts().removedPeerGrace().toMillis();
                 io.loop().schedule(() -> closeRemovedLink(id, link), millis, TimeUnit.MILLISECONDS);
             }
         });
@@ -347,7 +350,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
         if (before != null && before.address.equals(address)) {
             return;
         }
-        Link link = link(id, address);
+        Link link = createLink(id, address);
         links.put(id, link);
         if (before != null) {
             before.close();

@@ -24,13 +24,13 @@ final class PeerLossDetector {
         this.onLost = onLost;
     }
 
-    void broke(NodeId peer) {
+    void onConnectionBroken(NodeId peer) {
         if (lost.add(peer)) {
             onLost.accept(peer);
         }
     }
 
-    void heard(NodeId peer) {
+    void onMessage(NodeId peer) {
         if (!lost.isEmpty() && connected.test(peer)) {
             lost.remove(peer);
         }

@@ -8,10 +8,10 @@ import java.util.function.Supplier;
  * Metadata that nodes attach to their calls and answers. Unknown keys are ignored. The callbacks may run on any thread.
  *
  * @param own returns this node's metadata in ASCII; an empty string is not sent
- * @param heard receives a peer and its metadata; an empty string means that the connection broke, so the metadata may
- *     be outdated
+ * @param onReceived receives a peer and its metadata; an empty string means that the connection broke, so the metadata
+ *     may be outdated
  */
-public record PeerMetadata(Supplier<String> own, BiConsumer<NodeId, String> heard) {
+public record PeerMetadata(Supplier<String> own, BiConsumer<NodeId, String> onReceived) {
 
     /** Sends no metadata and ignores received metadata. */
     public static final PeerMetadata NONE = new PeerMetadata(() -> "", (peer, text) -> {});

@@ -20,7 +20,7 @@ public final class PeerServer implements AutoCloseable {
 
     private static final int FLOW_WINDOW_BYTES = 4 << 20;
     private static final int CALLS_PER_CONNECTION_MAX = 64;
-    private static final int CLOSE_SECONDS = 2;
+    private static final int CLOSE_TIMEOUT_SECONDS = 2;
 
     private static final Context.Key<AtomicBoolean> CLOSING = Context.key("dlsms-closing");
 
@@ -33,13 +33,13 @@ public final class PeerServer implements AutoCloseable {
         this(address, service, io, limits, () -> {});
     }
 
-    /** @param connected called for each connection from another node */
+    /** @param onConnection called for each connection from another node */
     public PeerServer(
             InetSocketAddress address,
             ServerServiceDefinition service,
             IoLoop io,
             TransportSettings.Limits limits,
-            Runnable connected) {
+            Runnable onConnection) {
         this.server = io.servePeers(NettyServerBuilder.forAddress(address))
                 .directExecutor()
                 .flowControlWindow(FLOW_WINDOW_BYTES)
@@ -54,7 +54,7 @@ public final class PeerServer implements AutoCloseable {
                 .addTransportFilter(new ServerTransportFilter() {
                     @Override
                     public Attributes transportReady(Attributes attributes) {
-                        connected.run();
+                        onConnection.run();
                         return attributes;
                     }
                 })
@@ -87,7 +87,7 @@ public final class PeerServer implements AutoCloseable {
         closing.set(true);
         server.shutdownNow();
         try {
-            server.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            server.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

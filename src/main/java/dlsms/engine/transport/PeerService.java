@@ -86,7 +86,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
      *
      * @param operations a RaftService definition; only its SubmitOperation method is used
      */
-    public ServerServiceDefinition with(ServerServiceDefinition operations) {
+    public ServerServiceDefinition combinedWith(ServerServiceDefinition operations) {
         String submit = RaftServiceGrpc.getSubmitOperationMethod().getFullMethodName();
         ServerServiceDefinition own =
                 ServerInterceptors.intercept(this, new PeerIdentity(settings, links.memberAddresses()));
@@ -104,14 +104,14 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     public void requestVote(VoteRequest request, StreamObserver<VoteResponse> response) {
         NodeId from = PeerIdentity.caller();
         try {
-            Message.RequestVote message = WireMessages.vote(request);
+            Message.RequestVote message = WireMessages.voteRequest(request);
             var vote = new InboundCalls.PendingVote(from, request.getTerm(), request.getPreVote(), response);
             ((ServerCallStreamObserver<VoteResponse>) response)
-                    .setOnCancelHandler(() -> links.inbound().closed(vote));
-            links.inbound().opened(vote);
-            links.received(from, message);
+                    .setOnCancelHandler(() -> links.inbound().unregister(vote));
+            links.inbound().register(vote);
+            links.receive(from, message);
         } catch (IllegalArgumentException e) {
-            response.onError(invalid(e));
+            response.onError(invalidArgument(e));
         }
     }
 
@@ -123,11 +123,12 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     @Override
     public void timeoutNow(TimeoutNowRequest request, StreamObserver<TimeoutNowResponse> response) {
         try {
-            links.received(PeerIdentity.caller(), new Message.TimeoutNow(WireMessages.term(request.getTerm())));
+            links.receive(
+                    PeerIdentity.caller(), new Message.TimeoutNow(WireMessages.requireValidTerm(request.getTerm())));
             response.onNext(TimeoutNowResponse.getDefaultInstance());
             response.onCompleted();
         } catch (IllegalArgumentException e) {
-            response.onError(invalid(e));
+            response.onError(invalidArgument(e));
         }
     }
 
@@ -136,9 +137,9 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
         NodeId from = PeerIdentity.caller();
         var call = (ServerCallStreamObserver<ForwardResponse>) response;
         var session = new ForwardSession(from, node, settings.limits(), call, io.loop());
-        call.setOnCancelHandler(() -> links.inbound().closed(from, session));
-        call.setOnCloseHandler(() -> links.inbound().closed(from, session));
-        links.inbound().opened(from, session);
+        call.setOnCancelHandler(() -> links.inbound().unregister(from, session));
+        call.setOnCloseHandler(() -> links.inbound().unregister(from, session));
+        links.inbound().register(from, session);
         return session;
     }
 
@@ -153,8 +154,8 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
     @Override
     public void report(StateReport request, StreamObserver<StateReport> response) {
-        links.stateReports().said(PeerIdentity.caller(), WireMessages.report(request));
-        response.onNext(WireMessages.report(node.report()));
+        links.stateReports().received(PeerIdentity.caller(), WireMessages.report(request));
+        response.onNext(WireMessages.report(node.stateReport()));
         response.onCompleted();
     }
 
@@ -164,17 +165,19 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             Hello caller = Hello.of(request);
             LOG.info("event=hello node={} peer={} disk={}", settings.self(), caller.id(), caller.disk());
             var known = node.status().membership();
-            var nobody = new TreeMap<NodeId, String>();
+            var noPeers = new TreeMap<NodeId, String>();
             response.onNext(new Hello(
                             settings.self(),
                             0,
-                            nobody,
+                            noPeers,
                             known,
                             settings.clusterId().get())
-                    .response().toBuilder().setLevel(node.report().level()).build());
+                    .toResponse().toBuilder()
+                            .setLevel(node.stateReport().level())
+                            .build());
             response.onCompleted();
         } catch (IllegalArgumentException e) {
-            response.onError(invalid(e));
+            response.onError(invalidArgument(e));
         }
     }
 
@@ -208,8 +211,8 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
         response.onCompleted();
     }
 
-    private static Throwable invalid(IllegalArgumentException why) {
-        return Status.INVALID_ARGUMENT.withDescription(why.getMessage()).asRuntimeException();
+    private static Throwable invalidArgument(IllegalArgumentException cause) {
+        return Status.INVALID_ARGUMENT.withDescription(cause.getMessage()).asRuntimeException();
     }
 
     /** A leader's stream of entries. */
@@ -222,45 +225,45 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
         AppendSession(NodeId from, ServerCallStreamObserver<AppendEntriesResponse> call) {
             this.from = from;
             this.answers = new StreamSender<>(call, settings.limits());
-            call.setOnCancelHandler(this::cancelled);
-            links.inbound().opened(from, answers);
+            call.setOnCancelHandler(this::onCancelled);
+            links.inbound().register(from, answers);
         }
 
         @Override
         public void onNext(AppendEntriesRequest request) {
             try {
-                links.received(from, WireMessages.append(request));
+                links.receive(from, WireMessages.appendRequest(request));
             } catch (IllegalArgumentException e) {
-                answers.fail(invalid(e));
-                ended();
+                answers.fail(invalidArgument(e));
+                unregister();
             }
         }
 
         @Override
-        public void onError(Throwable why) {
-            ended();
+        public void onError(Throwable cause) {
+            unregister();
         }
 
         @Override
         public void onCompleted() {
             answers.complete();
-            ended();
+            unregister();
         }
 
         /**
          * Handles a cancelled stream. A live peer completes its stream rather than cancelling it, so the peer may be
          * dead.
          */
-        private void cancelled() {
-            boolean newest = ended();
+        private void onCancelled() {
+            boolean newest = unregister();
             if (newest && !closing.get()) {
-                links.broke(from);
+                links.onConnectionBroken(from);
             }
         }
 
-        private boolean ended() {
-            answers.drop();
-            return links.inbound().closed(from, answers);
+        private boolean unregister() {
+            answers.discard();
+            return links.inbound().unregister(from, answers);
         }
     }
 }

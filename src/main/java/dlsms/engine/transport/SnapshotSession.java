@@ -23,53 +23,53 @@ import org.slf4j.LoggerFactory;
 final class SnapshotSession implements StreamObserver<SnapshotRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSession.class);
-    private static final int MESSAGES_UNDER_WAY = 4;
+    private static final int MESSAGES_IN_FLIGHT_MAX = 4;
 
     private final InboundSnapshots inbound;
     private final NodeId from;
     private final ServerCallStreamObserver<SnapshotResponse> call;
-    private final Instant since = Instant.now();
+    private final Instant startedAt = Instant.now();
     private final AtomicLong bytes = new AtomicLong();
     private volatile Optional<SnapshotMeta> meta = Optional.empty();
-    private volatile long heardNanos = System.nanoTime();
+    private volatile long lastMessageNanos = System.nanoTime();
     private volatile boolean ended;
 
     SnapshotSession(InboundSnapshots inbound, NodeId from, ServerCallStreamObserver<SnapshotResponse> call) {
         this.inbound = inbound;
         this.from = from;
         this.call = call;
-        call.setOnCancelHandler(this::gone);
+        call.setOnCancelHandler(this::markEnded);
         call.disableAutoRequest();
-        call.request(MESSAGES_UNDER_WAY);
+        call.request(MESSAGES_IN_FLIGHT_MAX);
     }
 
     NodeId from() {
         return from;
     }
 
-    boolean isSilent(Duration longest) {
-        return System.nanoTime() - heardNanos > longest.toNanos();
+    boolean isSilent(Duration timeout) {
+        return System.nanoTime() - lastMessageNanos > timeout.toNanos();
     }
 
     Optional<SnapshotTraffic.Transfer> progress() {
         return meta.map(
-                each -> new SnapshotTraffic.Transfer(from, false, each.base().index(), bytes.get(), since));
+                each -> new SnapshotTraffic.Transfer(from, false, each.base().index(), bytes.get(), startedAt));
     }
 
     /** Ends the stream with an error, asynchronously. */
     void fail(Status status) {
-        inbound.later(() -> end(status));
+        inbound.runOnWriter(() -> end(status));
     }
 
     @Override
     public void onNext(SnapshotRequest request) {
-        heardNanos = System.nanoTime();
-        inbound.later(() -> take(request));
+        lastMessageNanos = System.nanoTime();
+        inbound.runOnWriter(() -> handle(request));
     }
 
     @Override
-    public void onError(Throwable why) {
-        gone();
+    public void onError(Throwable cause) {
+        markEnded();
     }
 
     @Override
@@ -77,19 +77,19 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
         fail(Status.CANCELLED.withDescription("the sender ended it"));
     }
 
-    private void gone() {
+    private void markEnded() {
         ended = true;
-        inbound.ended(this);
+        inbound.onSessionEnded(this);
     }
 
-    private void take(SnapshotRequest request) {
+    private void handle(SnapshotRequest request) {
         if (ended) {
             return;
         }
         try {
             switch (request.getPartCase()) {
                 case BEGIN -> begin(WireSnapshots.begin(request.getBegin()));
-                case CHUNK -> chunk(request.getChunk());
+                case CHUNK -> writeChunk(request.getChunk());
                 case CHUNKS -> complete(request.getChunks());
                 case PART_NOT_SET -> throw new IllegalArgumentException("a message without a part");
             }
@@ -104,46 +104,46 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
         }
     }
 
-    private void begin(SnapshotMeta begun) {
-        meta = Optional.of(begun);
+    private void begin(SnapshotMeta snapshot) {
+        meta = Optional.of(snapshot);
         // Skip the transfer if Raft would ignore the snapshot anyway.
-        if (inbound.isNeeded(begun)) {
-            answer(inbound.snapshots().staging().begin(begun), false);
+        if (inbound.isNeeded(snapshot)) {
+            answer(inbound.snapshots().staging().begin(snapshot), false);
         } else {
             answer(0, true);
             end(Status.OK);
         }
     }
 
-    private void chunk(SnapshotChunk chunk) {
-        begun();
+    private void writeChunk(SnapshotChunk chunk) {
+        requireMeta();
         Optional<byte[]> received = WireSnapshots.chunk(chunk);
         if (received.isEmpty()) {
             end(Status.DATA_LOSS.withDescription("chunk " + chunk.getNumber() + " is damaged"));
             return;
         }
-        inbound.snapshots().staging().take(chunk.getNumber(), received.get());
+        inbound.snapshots().staging().write(chunk.getNumber(), received.get());
         bytes.addAndGet(received.get().length);
-        inbound.count(received.get().length);
+        inbound.countBytes(received.get().length);
         answer(chunk.getNumber() + 1, false);
     }
 
     private void complete(long chunks) {
-        SnapshotMeta whole = begun();
+        SnapshotMeta snapshot = requireMeta();
         inbound.snapshots().staging().complete(chunks);
-        inbound.completed(whole);
+        inbound.onSnapshotComplete(snapshot);
         LOG.info(
                 "event=snapshot-received node={} peer={} index={} bytes={} seconds={}",
                 inbound.self(),
                 from,
-                whole.base().index(),
+                snapshot.base().index(),
                 bytes.get(),
-                Duration.between(since, Instant.now()).toMillis() / 1e3);
+                Duration.between(startedAt, Instant.now()).toMillis() / 1e3);
         answer(chunks, true);
         end(Status.OK);
     }
 
-    private SnapshotMeta begun() {
+    private SnapshotMeta requireMeta() {
         return meta.orElseThrow(() -> new IllegalArgumentException("a snapshot without a beginning"));
     }
 
@@ -156,7 +156,7 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
 
     private void end(Status status) {
         if (!ended) {
-            gone();
+            markEnded();
             if (status.isOk()) {
                 call.onCompleted();
             } else {

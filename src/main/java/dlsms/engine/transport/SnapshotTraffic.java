@@ -21,5 +21,5 @@ public record SnapshotTraffic(long sentBytes, long receivedBytes, List<Transfer>
      * @param index last entry in the snapshot
      * @param bytes bytes on this connection so far
      */
-    public record Transfer(NodeId peer, boolean outgoing, long index, long bytes, Instant since) {}
+    public record Transfer(NodeId peer, boolean outgoing, long index, long bytes, Instant startedAt) {}
 }

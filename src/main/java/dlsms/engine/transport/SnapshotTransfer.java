@@ -22,20 +22,20 @@ import java.util.function.BooleanSupplier;
  */
 final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, SnapshotResponse> {
 
-    private static final int READY_BYTES = 1 << 20;
+    private static final int READY_THRESHOLD_BYTES = 1 << 20;
 
     private final SnapshotReader reader;
     private final TransportSettings.SnapshotLimits limits;
-    private final AtomicLong total;
+    private final AtomicLong totalBytes;
     private final AtomicLong bytes = new AtomicLong();
-    private final Instant since = Instant.now();
+    private final Instant startedAt = Instant.now();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
     // The three fields below are guarded by {@code lock}.
     private Optional<SnapshotResponse> answer = Optional.empty();
-    private Optional<Status> ended = Optional.empty();
-    private long heardNanos;
+    private Optional<Status> endStatus = Optional.empty();
+    private long lastResponseNanos;
 
     private volatile ClientCallStreamObserver<SnapshotRequest> call;
 
@@ -57,11 +57,11 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         }
     }
 
-    /** @param total counts the bytes of all transfers */
-    SnapshotTransfer(SnapshotReader reader, TransportSettings.SnapshotLimits limits, AtomicLong total) {
+    /** @param totalBytes counts the bytes of all transfers */
+    SnapshotTransfer(SnapshotReader reader, TransportSettings.SnapshotLimits limits, AtomicLong totalBytes) {
         this.reader = reader;
         this.limits = limits;
-        this.total = total;
+        this.totalBytes = totalBytes;
     }
 
     /**
@@ -71,11 +71,13 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
      */
     long run(Channel channel) throws BrokenOffException, InterruptedException {
         try {
-            RaftServiceGrpc.newStub(channel).withOnReadyThreshold(READY_BYTES).installSnapshot(this);
+            RaftServiceGrpc.newStub(channel)
+                    .withOnReadyThreshold(READY_THRESHOLD_BYTES)
+                    .installSnapshot(this);
             call.onNext(WireSnapshots.begin(reader.meta()));
             await(() -> answer.isPresent());
-            long first = answered().getNextChunk();
-            if (!answered().getComplete()) {
+            long first = lastAnswer().getNextChunk();
+            if (!lastAnswer().getComplete()) {
                 sendFrom(first);
             }
             return first;
@@ -94,8 +96,8 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         return bytes.get();
     }
 
-    Instant since() {
-        return since;
+    Instant startedAt() {
+        return startedAt;
     }
 
     /** Returns the index of the last entry in the snapshot. */
@@ -110,9 +112,9 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         while (chunk.isPresent()) {
             await(call::isReady);
             call.onNext(WireSnapshots.chunk(number, chunk.get()));
-            total.addAndGet(chunk.get().length);
+            totalBytes.addAndGet(chunk.get().length);
             bytes.addAndGet(chunk.get().length);
-            pace(startNanos);
+            throttle(startNanos);
             number += 1;
             chunk = reader.chunk(number);
         }
@@ -120,7 +122,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         await(() -> answer.filter(SnapshotResponse::getComplete).isPresent());
     }
 
-    private SnapshotResponse answered() {
+    private SnapshotResponse lastAnswer() {
         lock.lock();
         try {
             return answer.orElseThrow();
@@ -134,11 +136,11 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         try {
             long sinceNanos = System.nanoTime();
             while (!condition.getAsBoolean()) {
-                if (ended.isPresent()) {
-                    throw new BrokenOffException(ended.get());
+                if (endStatus.isPresent()) {
+                    throw new BrokenOffException(endStatus.get());
                 }
-                long silentNanos = System.nanoTime() - Math.max(sinceNanos, heardNanos);
-                long leftNanos = limits.silence().toNanos() - silentNanos;
+                long silentNanos = System.nanoTime() - Math.max(sinceNanos, lastResponseNanos);
+                long leftNanos = limits.idleTimeout().toNanos() - silentNanos;
                 if (leftNanos <= 0) {
                     throw new BrokenOffException(Status.DEADLINE_EXCEEDED.withDescription("the peer says nothing"));
                 }
@@ -150,13 +152,13 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     }
 
     /** Throttles the transfer: waits until it is back within the configured rate, or the stream ends. */
-    private void pace(long startNanos) throws InterruptedException {
+    private void throttle(long startNanos) throws InterruptedException {
         double seconds = (double) bytes.get() / limits.bytesPerSecond();
         long dueNanos = startNanos + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
         lock.lock();
         try {
             for (long left = dueNanos - System.nanoTime();
-                    left > 0 && ended.isEmpty();
+                    left > 0 && endStatus.isEmpty();
                     left = dueNanos - System.nanoTime()) {
                 changed.awaitNanos(left);
             }
@@ -168,7 +170,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     private void end(Status status) {
         lock.lock();
         try {
-            ended = ended.or(() -> Optional.of(status));
+            endStatus = endStatus.or(() -> Optional.of(status));
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -195,7 +197,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         lock.lock();
         try {
             answer = Optional.of(response);
-            heardNanos = System.nanoTime();
+            lastResponseNanos = System.nanoTime();
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -203,8 +205,8 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     }
 
     @Override
-    public void onError(Throwable why) {
-        end(Status.fromThrowable(why));
+    public void onError(Throwable cause) {
+        end(Status.fromThrowable(cause));
     }
 
     @Override

@@ -18,55 +18,55 @@ import java.util.function.Supplier;
  */
 final class StateReports {
 
-    private static final Duration ASK_EVERY = Duration.ofSeconds(1);
-    private static final Duration FRESH = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REPORT_LIFETIME = Duration.ofSeconds(3);
 
-    private final Supplier<StateReport> own;
-    private final Consumer<StateReport> heard;
-    private final ConcurrentSkipListMap<NodeId, TimedReport> said = new ConcurrentSkipListMap<>();
-    private final ConcurrentSkipListMap<NodeId, Long> askedNanos = new ConcurrentSkipListMap<>();
+    private final Supplier<StateReport> ownReport;
+    private final Consumer<StateReport> onReport;
+    private final ConcurrentSkipListMap<NodeId, TimedReport> received = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<NodeId, Long> lastPollNanos = new ConcurrentSkipListMap<>();
 
     private record TimedReport(StateReport report, long atNanos) {
 
         boolean isFresh() {
-            return System.nanoTime() - atNanos < FRESH.toNanos();
+            return System.nanoTime() - atNanos < REPORT_LIFETIME.toNanos();
         }
     }
 
-    /** @param heard receives each report on the I/O thread */
-    StateReports(Supplier<StateReport> own, Consumer<StateReport> heard) {
-        this.own = own;
-        this.heard = heard;
+    /** @param onReport receives each report on the I/O thread */
+    StateReports(Supplier<StateReport> ownReport, Consumer<StateReport> onReport) {
+        this.ownReport = ownReport;
+        this.onReport = onReport;
     }
 
     /** Requests the peer's report if a poll is due. Called periodically. */
-    void ask(NodeId peer, PeerChannel channel) {
+    void pollIfDue(NodeId peer, PeerChannel channel) {
         if (!channel.isReady()) {
-            said.remove(peer);
-            askedNanos.remove(peer);
+            received.remove(peer);
+            lastPollNanos.remove(peer);
         } else if (isDue(peer)) {
-            askedNanos.put(peer, System.nanoTime());
+            lastPollNanos.put(peer, System.nanoTime());
             RaftServiceGrpc.newStub(channel.channel())
-                    .withDeadlineAfter(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
-                    .report(WireMessages.report(own.get()), new Answer(peer));
+                    .withDeadlineAfter(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
+                    .report(WireMessages.report(ownReport.get()), new ReportObserver(peer));
         }
     }
 
     private boolean isDue(NodeId peer) {
-        Long asked = askedNanos.get(peer);
-        return asked == null || System.nanoTime() - asked >= ASK_EVERY.toNanos();
+        Long lastPoll = lastPollNanos.get(peer);
+        return lastPoll == null || System.nanoTime() - lastPoll >= POLL_INTERVAL.toNanos();
     }
 
     /** Stores a report from {@code peer}. */
-    void said(NodeId peer, StateReport report) {
-        said.put(peer, new TimedReport(report, System.nanoTime()));
-        heard.accept(report);
+    void received(NodeId peer, StateReport report) {
+        received.put(peer, new TimedReport(report, System.nanoTime()));
+        onReport.accept(report);
     }
 
     /** Returns the reports of the last few seconds, by node name. */
     SortedMap<String, StateReport> fresh() {
         SortedMap<String, StateReport> fresh = new TreeMap<>();
-        said.forEach((peer, each) -> {
+        received.forEach((peer, each) -> {
             if (each.isFresh()) {
                 fresh.put(peer.value(), each.report);
             }
@@ -74,23 +74,23 @@ final class StateReports {
         return fresh;
     }
 
-    private final class Answer implements StreamObserver<dlsms.wire.raft.StateReport> {
+    private final class ReportObserver implements StreamObserver<dlsms.wire.raft.StateReport> {
 
         private final NodeId from;
 
-        Answer(NodeId from) {
+        ReportObserver(NodeId from) {
             this.from = from;
         }
 
         @Override
         public void onNext(dlsms.wire.raft.StateReport report) {
-            said(from, WireMessages.report(report));
+            received(from, WireMessages.report(report));
         }
 
         // Drops the peer's report, because the peer may now run an older release that lacks this method.
         @Override
-        public void onError(Throwable why) {
-            said.remove(from);
+        public void onError(Throwable cause) {
+            received.remove(from);
         }
 
         @Override

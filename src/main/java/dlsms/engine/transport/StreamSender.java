@@ -47,7 +47,7 @@ final class StreamSender<T extends MessageLite> {
     /** Ends the stream normally. */
     synchronized void complete() {
         if (!closed) {
-            drop();
+            discard();
             stream.onCompleted();
         }
     }
@@ -55,13 +55,13 @@ final class StreamSender<T extends MessageLite> {
     /** Ends the stream with an error. */
     synchronized void fail(Throwable error) {
         if (!closed) {
-            drop();
+            discard();
             stream.onError(error);
         }
     }
 
     /** Drops all waiting messages because the stream has ended. */
-    synchronized void drop() {
+    synchronized void discard() {
         closed = true;
         waiting.clear();
         waitingBytes = 0;

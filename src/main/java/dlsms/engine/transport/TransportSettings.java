@@ -53,7 +53,7 @@ public record TransportSettings(
      * @param forwardsBytesMax total size of their commands
      * @param forwardsPerMessageMax proposals in one message
      * @param snapshots limits on snapshot transfers
-     * @param waits timeouts and delays
+     * @param timeouts timeouts and delays
      */
     public record Limits(
             int messageBytesMax,
@@ -63,7 +63,7 @@ public record TransportSettings(
             long forwardsBytesMax,
             int forwardsPerMessageMax,
             SnapshotLimits snapshots,
-            Waits waits) {
+            Timeouts timeouts) {
 
         /**
          * @param appendBytesMax bytes of entries in one Append; a larger entry is sent alone
@@ -82,7 +82,7 @@ public record TransportSettings(
                     32L << 20,
                     256,
                     SnapshotLimits.DEFAULT,
-                    Waits.DEFAULT);
+                    Timeouts.DEFAULT);
         }
 
         /** Returns a copy with other limits for snapshots. */
@@ -95,20 +95,22 @@ public record TransportSettings(
                     forwardsBytesMax,
                     forwardsPerMessageMax,
                     other,
-                    waits);
+                    timeouts);
         }
     }
 
     /**
      * Limits on snapshot transfers.
      *
-     * @param sendingMax snapshots that this node sends at once; further snapshots wait
+     * @param concurrentSendsMax snapshots that this node sends at once; further snapshots wait
      * @param bytesPerSecond rate of each transfer
-     * @param resume how long the snapshot of an interrupted transfer is kept, so that the next attempt can resume it
-     * @param silence the idle timeout: a sender aborts if it gets no answer for this long, and a receiver that gets no
-     *     data for this long accepts another sender
+     * @param resumeWindow how long the snapshot of an interrupted transfer is kept, so that the next attempt can resume
+     *     it
+     * @param idleTimeout the idle timeout: a sender aborts if it gets no answer for this long, and a receiver that gets
+     *     no data for this long accepts another sender
      */
-    public record SnapshotLimits(int sendingMax, long bytesPerSecond, Duration resume, Duration silence) {
+    public record SnapshotLimits(
+            int concurrentSendsMax, long bytesPerSecond, Duration resumeWindow, Duration idleTimeout) {
 
         public static final SnapshotLimits DEFAULT =
                 new SnapshotLimits(2, 16L << 20, Duration.ofMinutes(10), Duration.ofSeconds(30));
@@ -118,7 +120,7 @@ public record TransportSettings(
 
         /** @throws IllegalArgumentException if nothing could ever be sent */
         public SnapshotLimits {
-            if (sendingMax < 1 || bytesPerSecond < 1) {
+            if (concurrentSendsMax < 1 || bytesPerSecond < 1) {
                 throw new IllegalArgumentException("at least one snapshot at once, and a byte per second");
             }
         }
@@ -132,19 +134,19 @@ public record TransportSettings(
      * @param backoffMax the longest delay
      * @param connect timeout of a connection attempt
      * @param vote timeout of a vote request
-     * @param silence a stream without answers for this long is closed together with its connection
-     * @param farewell how long the link to a removed node stays open; longer than an election timeout, so that the node
-     *     learns of its removal
+     * @param idle a stream without answers for this long is closed together with its connection
+     * @param removedPeerGrace how long the link to a removed node stays open; longer than an election timeout, so that
+     *     the node learns of its removal
      */
-    public record Waits(
+    public record Timeouts(
             Duration backoffMin,
             Duration backoffMax,
             Duration connect,
             Duration vote,
-            Duration silence,
-            Duration farewell) {
+            Duration idle,
+            Duration removedPeerGrace) {
 
-        public static final Waits DEFAULT = new Waits(
+        public static final Timeouts DEFAULT = new Timeouts(
                 Duration.ofMillis(20),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(2),

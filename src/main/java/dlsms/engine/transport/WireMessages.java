@@ -43,10 +43,10 @@ final class WireMessages {
 
     private WireMessages() {}
 
-    static ReadClockResponse clock(Peers.ClockReport told) {
+    static ReadClockResponse clock(Peers.ClockReport clockReport) {
         return ReadClockResponse.newBuilder()
-                .setWallMicros(told.wallMicros())
-                .setAgrees(told.agrees())
+                .setWallMicros(clockReport.wallMicros())
+                .setAgrees(clockReport.agrees())
                 .build();
     }
 
@@ -57,7 +57,7 @@ final class WireMessages {
         return new Peers.ClockReport(wire.getWallMicros(), wire.getAgrees());
     }
 
-    static VoteRequest vote(Message.RequestVote vote, String self) {
+    static VoteRequest voteRequest(Message.RequestVote vote, String self) {
         return VoteRequest.newBuilder()
                 .setTerm(vote.term())
                 .setCandidateId(self)
@@ -69,7 +69,7 @@ final class WireMessages {
                 .build();
     }
 
-    static Message.RequestVote vote(VoteRequest wire) {
+    static Message.RequestVote voteRequest(VoteRequest wire) {
         check(!(wire.getPreVote() && wire.getTransfer()), "a vote is a PreVote or for a transfer");
         var reason = wire.getPreVote()
                 ? Message.RequestVote.Reason.PRE_VOTE
@@ -77,10 +77,10 @@ final class WireMessages {
         LogPosition last = position(wire.getLastLogTerm(), wire.getLastLogIndex());
         check(last.term() <= wire.getTerm(), "the log's last term is above the message's");
         return new Message.RequestVote(
-                term(wire.getTerm()), last, reason, notNegative(wire.getVoterDisk(), "voter_disk"));
+                requireValidTerm(wire.getTerm()), last, reason, requireNonNegative(wire.getVoterDisk(), "voter_disk"));
     }
 
-    static VoteResponse voted(Message.Vote vote) {
+    static VoteResponse voteResponse(Message.Vote vote) {
         return VoteResponse.newBuilder()
                 .setTerm(vote.term())
                 .setVoteGranted(vote.granted())
@@ -88,12 +88,12 @@ final class WireMessages {
                 .build();
     }
 
-    static Message.Vote voted(VoteResponse wire) {
-        return new Message.Vote(notNegative(wire.getTerm(), "term"), wire.getPreVote(), wire.getVoteGranted());
+    static Message.Vote voteResponse(VoteResponse wire) {
+        return new Message.Vote(requireNonNegative(wire.getTerm(), "term"), wire.getPreVote(), wire.getVoteGranted());
     }
 
     /** @param encoded caches encoded entries, because several followers get the same ones in one turn */
-    static AppendEntriesRequest append(
+    static AppendEntriesRequest appendRequest(
             Message.Append append, String self, IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> encoded) {
         var wire = AppendEntriesRequest.newBuilder()
                 .setTerm(append.term())
@@ -109,8 +109,8 @@ final class WireMessages {
         return wire.build();
     }
 
-    static Message.Append append(AppendEntriesRequest wire) {
-        long term = term(wire.getTerm());
+    static Message.Append appendRequest(AppendEntriesRequest wire) {
+        long term = requireValidTerm(wire.getTerm());
         LogPosition previous = position(wire.getPrevLogTerm(), wire.getPrevLogIndex());
         var entries = new ArrayList<LogEntry>(wire.getEntriesCount());
         LogPosition last = previous;
@@ -127,8 +127,8 @@ final class WireMessages {
                 previous,
                 wire.getPrevLogChain(),
                 List.copyOf(entries),
-                notNegative(wire.getLeaderCommit(), "leader_commit"),
-                notNegative(wire.getRound(), "round"));
+                requireNonNegative(wire.getLeaderCommit(), "leader_commit"),
+                requireNonNegative(wire.getRound(), "round"));
     }
 
     static AppendEntriesResponse appended(Message.Appended appended) {
@@ -152,30 +152,30 @@ final class WireMessages {
                 .build();
     }
 
-    static Message answered(AppendEntriesResponse wire) {
-        long term = notNegative(wire.getTerm(), "term");
-        long round = notNegative(wire.getRound(), "round");
-        long disk = notNegative(wire.getDisk(), "disk");
+    static Message appendResponse(AppendEntriesResponse wire) {
+        long term = requireNonNegative(wire.getTerm(), "term");
+        long round = requireNonNegative(wire.getRound(), "round");
+        long disk = requireNonNegative(wire.getDisk(), "disk");
         if (wire.getSuccess()) {
-            return new Message.Appended(term, notNegative(wire.getMatchIndex(), "match_index"), round, disk);
+            return new Message.Appended(term, requireNonNegative(wire.getMatchIndex(), "match_index"), round, disk);
         }
         LogPosition hint = position(wire.getHintTerm(), wire.getHintIndex());
         return new Message.AppendRejected(
-                term, notNegative(wire.getRejectedIndex(), "rejected_index"), hint, round, disk);
+                term, requireNonNegative(wire.getRejectedIndex(), "rejected_index"), hint, round, disk);
     }
 
-    static ReadIndexRequest read(Message.ReadRequest read) {
+    static ReadIndexRequest readRequest(Message.ReadRequest read) {
         return ReadIndexRequest.newBuilder()
                 .setTerm(read.term())
                 .setRound(read.round())
                 .build();
     }
 
-    static Message.ReadRequest read(ReadIndexRequest wire) {
-        return new Message.ReadRequest(term(wire.getTerm()), notNegative(wire.getRound(), "round"));
+    static Message.ReadRequest readRequest(ReadIndexRequest wire) {
+        return new Message.ReadRequest(requireValidTerm(wire.getTerm()), requireNonNegative(wire.getRound(), "round"));
     }
 
-    static ReadIndexResponse granted(Message.ReadGranted granted) {
+    static ReadIndexResponse readResponse(Message.ReadGranted granted) {
         return ReadIndexResponse.newBuilder()
                 .setTerm(granted.term())
                 .setRound(granted.round())
@@ -183,19 +183,21 @@ final class WireMessages {
                 .build();
     }
 
-    static Message.ReadGranted granted(ReadIndexResponse wire) {
+    static Message.ReadGranted readResponse(ReadIndexResponse wire) {
         return new Message.ReadGranted(
-                term(wire.getTerm()), notNegative(wire.getRound(), "round"), notNegative(wire.getIndex(), "index"));
+                requireValidTerm(wire.getTerm()),
+                requireNonNegative(wire.getRound(), "round"),
+                requireNonNegative(wire.getIndex(), "index"));
     }
 
-    static ForwardedAnswer answer(long ticket, ProposalOutcome proposed) {
+    static ForwardedAnswer answer(long ticket, ProposalOutcome outcome) {
         var wire = ForwardedAnswer.newBuilder().setTicket(ticket);
-        switch (proposed) {
+        switch (outcome) {
             case AppliedProposal(LogPosition position, Answer answer) ->
                 wire.setApplied(AppliedAnswer.newBuilder()
                         .setIndex(position.index())
                         .setTerm(position.term())
-                        .setAnswer(bytes(answer.encoded())));
+                        .setAnswer(wrap(answer.encoded())));
             case ProposalOutcome.Refused(String why) -> wire.setRefused(why);
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
                 wire.setBusy(limit).setRetryMillis(retryMillis);
@@ -221,12 +223,12 @@ final class WireMessages {
     }
 
     /** Wraps a command or an answer without copying it, because neither is ever modified. */
-    static ByteString bytes(byte[] unchanging) {
-        return UnsafeByteOperations.unsafeWrap(unchanging);
+    static ByteString wrap(byte[] immutable) {
+        return UnsafeByteOperations.unsafeWrap(immutable);
     }
 
     /** Validates the term of a leader or candidate, which must be at least 1. */
-    static long term(long term) {
+    static long requireValidTerm(long term) {
         check(term > 0, "term is below 1");
         return term;
     }
@@ -237,14 +239,14 @@ final class WireMessages {
                 .setTerm(entry.term())
                 .setKind(kind(entry.kind()))
                 .setStampMicros(entry.stampMicros())
-                .setCommand(bytes(entry.command()))
+                .setCommand(wrap(entry.command()))
                 .setChain(entry.chain())
                 .build();
     }
 
     private static LogEntry entry(dlsms.wire.raft.LogEntry wire) {
         check(wire.getIndex() > 0, "an entry's index is below 1");
-        var position = new LogPosition(term(wire.getTerm()), wire.getIndex());
+        var position = new LogPosition(requireValidTerm(wire.getTerm()), wire.getIndex());
         LogEntry.Kind kind = kind(wire.getKind());
         byte[] command = wire.getCommand().toByteArray();
         if (kind == LogEntry.Kind.MEMBERS) {
@@ -302,14 +304,14 @@ final class WireMessages {
         return new LogPosition(term, index);
     }
 
-    private static long notNegative(long value, String field) {
+    private static long requireNonNegative(long value, String field) {
         check(value >= 0, field + " is negative");
         return value;
     }
 
-    private static void check(boolean holds, String what) {
-        if (!holds) {
-            throw new IllegalArgumentException(what);
+    private static void check(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 }

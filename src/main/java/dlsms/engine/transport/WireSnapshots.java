@@ -35,11 +35,11 @@ final class WireSnapshots {
     }
 
     static SnapshotMeta begin(SnapshotBegin wire) {
-        boolean range = wire.getLastIndex() > 0
+        boolean isInRange = wire.getLastIndex() > 0
                 && wire.getLastTerm() > 0
                 && wire.getMembershipIndex() >= 0
                 && wire.getMembershipIndex() <= wire.getLastIndex();
-        if (!range) {
+        if (!isInRange) {
             throw new IllegalArgumentException("no snapshot is of entry " + wire.getLastIndex() + " of term "
                     + wire.getLastTerm() + " with members of entry " + wire.getMembershipIndex());
         }
@@ -52,7 +52,7 @@ final class WireSnapshots {
         return SnapshotRequest.newBuilder()
                 .setChunk(SnapshotChunk.newBuilder()
                         .setNumber(number)
-                        .setData(WireMessages.bytes(bytes))
+                        .setData(WireMessages.wrap(bytes))
                         .setChecksum(checksum(bytes)))
                 .build();
     }

@@ -2,22 +2,22 @@ package dlsms.feature.account;
 
 import dlsms.integration.auth.AttemptLimiter;
 import dlsms.integration.auth.CasServer;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.OidcAuthenticator;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.SignInProxy;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.Tokens;
-import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.ldap.UniversityDirectory;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.CallGuard;
 import dlsms.service.Gateway;
-import dlsms.service.OwnerMails;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Sign-in and permission checks. All APIs share one instance, so they all refuse the same calls. */
-public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens tokens, AttemptLimiter attempts) {
+public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Tokens tokens, AttemptLimiter attempts) {
 
     /**
      * The configured sign-in methods.
@@ -29,20 +29,21 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
      * @param passwords who may use a password that the library stores
      * @param isStrict whether the limits of {@link StrictMode} apply
      */
-    public record SignIn(
-            Optional<UniversityAccounts> university,
+    public record SignInConfig(
+            Optional<OidcAuthenticator> university,
             Optional<UniversityDirectory> directory,
             Optional<CasServer> cas,
             Optional<SignInProxy> proxy,
-            PasswordUse passwords,
+            PasswordSignInScope passwords,
             boolean isStrict) {
 
-        public static final SignIn BY_PASSWORD = new SignIn(Optional.empty(), Optional.empty(), PasswordUse.EVERYBODY);
+        public static final SignInConfig PASSWORD_ONLY =
+                new SignInConfig(Optional.empty(), Optional.empty(), PasswordSignInScope.EVERYBODY);
 
-        public SignIn(
-                Optional<UniversityAccounts> university,
+        public SignInConfig(
+                Optional<OidcAuthenticator> university,
                 Optional<UniversityDirectory> directory,
-                PasswordUse passwords) {
+                PasswordSignInScope passwords) {
             this(university, directory, Optional.empty(), Optional.empty(), passwords, false);
         }
 
@@ -54,9 +55,9 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
         /** Returns the paths of the pages that redirect browsers to the university's sign-in services. */
         public List<String> universityPages() {
             return Stream.of(
-                            university.map(each -> UniversityAccounts.PAGE),
-                            cas.map(each -> CasServer.PAGE),
-                            proxy.map(each -> SignInProxy.PAGE))
+                            university.map(each -> OidcAuthenticator.SIGN_IN_PATH),
+                            cas.map(each -> CasServer.SIGN_IN_PATH),
+                            proxy.map(each -> SignInProxy.SIGN_IN_PATH))
                     .flatMap(Optional::stream)
                     .toList();
         }
@@ -64,7 +65,8 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
 
     /** Creates an instance that supports only password sign-in. */
     public static Access of(Gateway gateway, Tokens tokens, Passwords passwords, boolean allowUnauthenticated) {
-        return of(gateway, tokens, passwords, SignIn.BY_PASSWORD, OwnerMails.NONE, allowUnauthenticated);
+        return of(
+                gateway, tokens, passwords, SignInConfig.PASSWORD_ONLY, AccountOwnerMailer.NONE, allowUnauthenticated);
     }
 
     /**
@@ -75,14 +77,14 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
             Gateway gateway,
             Tokens tokens,
             Passwords passwords,
-            SignIn signIn,
-            OwnerMails mails,
+            SignInConfig signIn,
+            AccountOwnerMailer mails,
             boolean allowUnauthenticated) {
         var attempts = new AttemptLimiter(System::nanoTime);
         var accounts = new Accounts(gateway, passwords, mails, signIn.isStrict());
         var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated, signIn.isStrict());
         var secondFactors = new SecondFactors(gateway, mails, signIn.isStrict());
-        var logIns = new LogIns(accounts, secondFactors, passwords, attempts, tokens, guard.sessions(), signIn);
+        var logIns = new SignInFlow(accounts, secondFactors, passwords, attempts, tokens, guard.sessions(), signIn);
         return new Access(guard, logIns, accounts, tokens, attempts);
     }
 }

@@ -2,14 +2,14 @@ package dlsms.feature.account;
 
 import com.google.protobuf.Empty;
 import dlsms.core.codec.NamedFieldCodec;
-import dlsms.core.seat.Penalties;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.StaffRole;
-import dlsms.core.seat.value.UserId;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.core.model.Penalties;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.StaffRole;
+import dlsms.core.model.value.UserId;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.QrCodes;
 import dlsms.integration.auth.StrictMode;
 import dlsms.service.Call;
@@ -18,9 +18,9 @@ import dlsms.service.Result;
 import dlsms.service.Sessions;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
-import dlsms.service.grpc.Masks;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
+import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.ApiKey;
 import dlsms.wire.v1.BeginSecondFactorRequest;
@@ -57,10 +57,10 @@ import java.util.concurrent.CompletableFuture;
 /** Implements the gRPC service dlsms.v1.AccountService. */
 public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
 
-    private static final int PAGE_DEFAULT = 100;
-    private static final int PAGE_MAX = 1_000;
+    private static final int PAGE_SIZE_DEFAULT = 100;
+    private static final int PAGE_SIZE_MAX = 1_000;
 
-    private final LogIns logIns;
+    private final SignInFlow signIns;
     private final Sessions sessions;
     private final Accounts accounts;
     private final ApiKeys keys;
@@ -69,7 +69,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public AccountApi(Access access, PasswordResets resets) {
         this.resets = resets;
         this.keys = new ApiKeys(access);
-        this.logIns = access.logIns();
+        this.signIns = access.logIns();
         this.sessions = access.guard().sessions();
         this.accounts = access.accounts();
     }
@@ -79,21 +79,21 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         if (!request.getRenewToken().isEmpty()) {
             Replies.send(
                     to,
-                    incoming -> logIns.renew(incoming.read(), request.getRenewToken()),
+                    incoming -> signIns.renew(incoming.read(), request.getRenewToken()),
                     known -> session(known, false));
             return;
         }
         Replies.send(
                 to,
                 incoming -> request.getIdToken().isEmpty()
-                        ? logIns.logIn(
+                        ? signIns.signIn(
                                 incoming.read(),
                                 incoming.origin(),
                                 request.getStudentId(),
                                 request.getPassword(),
-                                new SecondFactors.Entered(
+                                new SecondFactors.Input(
                                         request.getSecondFactorCode(), request.getSecondFactorSetupId()))
-                        : logIns.logInAtUniversity(
+                        : signIns.signInAtUniversity(
                                 incoming.read(),
                                 incoming.origin(),
                                 request.getIdToken(),
@@ -104,21 +104,21 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void getSignInWays(GetSignInWaysRequest request, StreamObserver<SignInWays> to) {
-        PasswordUse passwords = logIns.signInMethods().passwords();
-        List<String> universityPages = logIns.signInMethods().universityPages();
-        var ways = SignInWays.newBuilder()
+        PasswordSignInScope passwords = signIns.signInMethods().passwords();
+        List<String> universityPages = signIns.signInMethods().universityPages();
+        var methods = SignInWays.newBuilder()
                 .setUniversity(!universityPages.isEmpty())
                 .addAllUniversityPages(universityPages)
-                .setDirectory(logIns.signInMethods().directory().isPresent())
-                .setPasswords(passwords != PasswordUse.NOBODY)
-                .setRegistration(passwords == PasswordUse.EVERYBODY)
-                .setStaySignedInDays(sessions.stayDays())
-                .setPasswordReset(resets.unavailable().isEmpty())
-                .setNeedsFirstAccount(accounts.lacksStaff());
-        if (logIns.signInMethods().isStrict()) {
-            ways.setStrict(true);
+                .setDirectory(signIns.signInMethods().directory().isPresent())
+                .setPasswords(passwords != PasswordSignInScope.NOBODY)
+                .setRegistration(passwords == PasswordSignInScope.EVERYBODY)
+                .setStaySignedInDays(sessions.staySignedInDays())
+                .setPasswordReset(resets.checkAvailable().isEmpty())
+                .setNeedsFirstAccount(accounts.needsFirstStaff());
+        if (signIns.signInMethods().isStrict()) {
+            methods.setStrict(true);
         }
-        to.onNext(ways.build());
+        to.onNext(methods.build());
         to.onCompleted();
     }
 
@@ -127,20 +127,22 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
                 to,
-                incoming -> logIns.register(incoming.call(""), incoming.origin(), registration),
+                incoming -> signIns.register(incoming.call(""), incoming.origin(), registration),
                 known -> session(known, request.getStaySignedIn()));
     }
 
-    private Session session(LogIns.LoggedIn known, boolean wantsToStay) {
-        String token = wantsToStay ? sessions.stay(known.user(), known.token()).orElse(known.token()) : known.token();
+    private Session session(SignInFlow.SignedIn known, boolean staySignedIn) {
+        String token = staySignedIn
+                ? sessions.issuePersistentToken(known.user(), known.token()).orElse(known.token())
+                : known.token();
         var session = Session.newBuilder().setUser(user(known.user())).setToken(token);
-        logIns.verify(token).ifPresent(valid -> {
-            session.setExpireTime(Convert.timestamp(valid.expires()));
+        signIns.verify(token).ifPresent(valid -> {
+            session.setExpireTime(Convert.timestamp(valid.expiresAt()));
             if (valid.staysSignedIn()) {
                 session.setStaySignedIn(true);
             }
             if (valid.origin().endsWhenIdle()) {
-                session.setIdleMinutes((int) StrictMode.IDLE_MAX.toMinutes());
+                session.setIdleMinutes((int) StrictMode.IDLE_TIMEOUT.toMinutes());
             }
         });
         return session.build();
@@ -148,17 +150,17 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void getSession(GetSessionRequest request, StreamObserver<Session> to) {
-        Replies.send(to, this::current, session -> session);
+        Replies.send(to, this::currentSession, session -> session);
     }
 
-    private CompletableFuture<Result<Session>> current(CallContext incoming) {
+    private CompletableFuture<Result<Session>> currentSession(CallContext incoming) {
         UserId self = incoming.actor().user();
         return self.value() == 0
                 ? CompletableFuture.completedFuture(Result.ok(Session.getDefaultInstance()))
                 : accounts.get(incoming.read(), self)
                         .thenApply(result -> result.map(user -> {
                             var session = Session.newBuilder().setUser(user(user));
-                            if (incoming.recentSignIn().isRefusal()) {
+                            if (incoming.requireRecentSignIn().isRefusal()) {
                                 session.setNeedsRecentSignIn(true);
                             }
                             return session.build();
@@ -178,7 +180,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void beginSecondFactor(BeginSecondFactorRequest request, StreamObserver<SecondFactorSetup> to) {
         Replies.send(
                 to,
-                incoming -> logIns.beginSecondFactor(
+                incoming -> signIns.beginSecondFactor(
                         incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword()),
                 setup -> SecondFactorSetup.newBuilder()
                         .setSetupId(setup.seed())
@@ -201,9 +203,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     /** Operators may not read accounts, so they get no personal details. */
     private CompletableFuture<Result<User>> removeSecondFactor(CallContext incoming, UserId id, String code) {
-        boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().staff();
-        return recentForOthers(incoming, id)
-                .then(recent -> logIns.removeSecondFactor(incoming.call(""), id, code))
+        boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().isStaff();
+        return requireRecentSignInForOthers(incoming, id)
+                .then(recent -> signIns.removeSecondFactor(incoming.call(""), id, code))
                 .thenApply(result -> result.map(user -> mayRead
                         ? user(user)
                         : User.newBuilder()
@@ -214,10 +216,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     }
 
     /** Users prove who they are in the same call when they change their own credentials. */
-    private static Result<Inputs.Success> recentForOthers(CallContext incoming, UserId user) {
+    private static Result<Inputs.Success> requireRecentSignInForOthers(CallContext incoming, UserId user) {
         return incoming.actor().user().equals(user) || incoming.actor().rights().isNone()
                 ? Inputs.check()
-                : incoming.recentSignIn();
+                : incoming.requireRecentSignIn();
     }
 
     @Override
@@ -225,7 +227,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
                 to,
-                incoming -> incoming.recentSignIn().then(recent -> accounts.addStaff(incoming.call(""), registration)),
+                incoming -> incoming.requireRecentSignIn()
+                        .then(recent -> accounts.addStaff(incoming.call(""), registration)),
                 AccountApi::user);
     }
 
@@ -238,7 +241,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void updateUser(UpdateUserRequest request, StreamObserver<User> to) {
         Replies.send(
                 to,
-                incoming -> Masks.applied(request)
+                incoming -> UpdateMasks.apply(request)
                         .then(changed -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
@@ -248,10 +251,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 AccountApi::user);
     }
 
-    private CompletableFuture<Result<dlsms.core.seat.User>> change(
+    private CompletableFuture<Result<dlsms.core.model.User>> change(
             CallContext incoming, UpdateUserRequest request, UserId user, UserChange change) {
-        Call call = incoming.resolving(request).because(request.getReason());
-        Result<Inputs.Success> recent = incoming.recentSignIn();
+        Call call = incoming.callWithInputHash(request).withReason(request.getReason());
+        Result<Inputs.Success> recent = incoming.requireRecentSignIn();
         if (!recent.isRefusal()) {
             return accounts.change(call, user, change);
         }
@@ -274,9 +277,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 }));
     }
 
-    private static Assignment assignment(Branches given, StaffRole usual) {
-        StaffRole role =
-                StaffRole.named(given.getRole().name().toLowerCase(Locale.ROOT)).orElse(usual);
+    private static Assignment assignment(Branches given, StaffRole defaultRole) {
+        StaffRole role = StaffRole.fromField(given.getRole().name().toLowerCase(Locale.ROOT))
+                .orElse(defaultRole);
         return new Assignment(role, given.getBranchesList(), given.getAllBranches());
     }
 
@@ -285,7 +288,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                 role(request.getRole()),
                 NamedFieldCodec.read(ProfileField.values(), request),
-                NamedFieldCodec.flags(request),
+                NamedFieldCodec.readFlags(request),
                 request.getForgiveNoShows(),
                 assignment,
                 request.hasStudentId() ? Optional.of(request.getStudentId()) : Optional.empty(),
@@ -299,8 +302,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> recentForOthers(incoming, user)
-                                .then(recent -> logIns.setPassword(
+                        user -> requireRecentSignInForOthers(incoming, user)
+                                .then(recent -> signIns.setPassword(
                                         incoming.call(""),
                                         incoming.origin(),
                                         incoming.token(),
@@ -317,7 +320,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> accounts.erase(incoming.call("").because(request.getReason()), user)),
+                        user -> accounts.erase(incoming.call("").withReason(request.getReason()), user)),
                 AccountApi::user);
     }
 
@@ -337,10 +340,11 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> incoming.recentSignIn().then(recent -> accounts.createCode(incoming.call(""), user))),
-                made -> OneTimeCode.newBuilder()
-                        .setCode(made.code())
-                        .setExpireTime(Convert.timestamp(made.until()))
+                        user -> incoming.requireRecentSignIn()
+                                .then(recent -> accounts.createCode(incoming.call(""), user))),
+                created -> OneTimeCode.newBuilder()
+                        .setCode(created.code())
+                        .setExpireTime(Convert.timestamp(created.expiresAt()))
                         .build());
     }
 
@@ -352,7 +356,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 : Optional.empty();
         Replies.send(
                 to,
-                incoming -> incoming.recentSignIn()
+                incoming -> incoming.requireRecentSignIn()
                         .then(recent -> keys.create(
                                 incoming.call(""),
                                 incoming.person(),
@@ -360,10 +364,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 role,
                                 assignment,
                                 request.getDays())),
-                made -> ApiKey.newBuilder()
-                        .setUser(user(made.user()))
-                        .setToken(made.token())
-                        .setExpireTime(Convert.timestamp(made.until()))
+                created -> ApiKey.newBuilder()
+                        .setUser(user(created.user()))
+                        .setToken(created.token())
+                        .setExpireTime(Convert.timestamp(created.expiresAt()))
                         .build());
     }
 
@@ -379,7 +383,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void redeemCode(RedeemCodeRequest request, StreamObserver<Session> to) {
         Replies.send(
                 to,
-                incoming -> logIns.redeem(
+                incoming -> signIns.redeem(
                         incoming.call(""),
                         incoming.origin(),
                         request.getStudentId(),
@@ -393,21 +397,21 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> to) {
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
                         .then(page -> page.afterNumber()
                                 .then(after -> list(incoming.read(), request, new UserId(after), page.size() + 1)
                                         .thenApply(result -> result.map(found -> users(page, found))))),
                 response -> response);
     }
 
-    private CompletableFuture<Result<List<dlsms.core.seat.User>>> list(
+    private CompletableFuture<Result<List<dlsms.core.model.User>>> list(
             Call call, ListUsersRequest request, UserId after, int max) {
         if (!request.getKeyIssuer().isEmpty()) {
             return accounts.withUser(
-                    call, request.getKeyIssuer(), issuer -> accounts.lists().withKeyFrom(call, issuer, after, max));
+                    call, request.getKeyIssuer(), issuer -> accounts.lists().findByKeyIssuer(call, issuer, after, max));
         }
         return request.getSharedCards()
-                ? accounts.withSharedCard(call, after, max)
+                ? accounts.findWithSharedCard(call, after, max)
                 : accounts.lists()
                         .find(
                                 call,
@@ -418,14 +422,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 max);
     }
 
-    private static ListUsersResponse users(Page page, List<dlsms.core.seat.User> found) {
+    private static ListUsersResponse users(Page page, List<dlsms.core.model.User> found) {
         return ListUsersResponse.newBuilder()
                 .addAllUsers(page.of(found).stream().map(AccountApi::user).toList())
-                .setNextPageToken(page.next(found, dlsms.core.seat.User::id))
+                .setNextPageToken(page.nextToken(found, dlsms.core.model.User::id))
                 .build();
     }
 
-    public static User user(dlsms.core.seat.User user) {
+    public static User user(dlsms.core.model.User user) {
         var message = User.newBuilder()
                 .setId(user.id().value())
                 .setStudentId(user.studentId())
@@ -434,19 +438,19 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setCreateTime(Convert.timestamp(user.created()))
                 .addAllStaffBranches(user.assignment().branches())
                 .setStaffOfAllBranches(user.assignment().everywhere())
-                .setPermissionsBlocked(user.standing().access().rightsBlocked())
-                .addAllNoShowTimes(user.standing().allNoShows().stream()
+                .setPermissionsBlocked(user.details().access().rightsBlocked())
+                .addAllNoShowTimes(user.details().allNoShows().stream()
                         .map(Convert::timestamp)
                         .toList());
-        if (user.assignment().isGiven()) {
+        if (user.assignment().isAssigned()) {
             message.setStaffRole(
                     dlsms.wire.v1.StaffRole.valueOf(user.assignment().role().name()));
         }
         user.rights()
                 .permissions()
                 .forEach(each -> message.addPermissions(each.name().toLowerCase(Locale.ROOT)));
-        user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
-        NamedFieldCodec.write(user.standing(), message);
+        user.details().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
+        NamedFieldCodec.write(user.details(), message);
         user.security().secondFactor().ifPresent(any -> message.setSecondFactor(true));
         user.security()
                 .keys()
@@ -454,18 +458,18 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         .setKind(key.kind())
                         .setIssuerId(key.issuer().value())
                         .setCreateTime(Convert.timestamp(key.created()))
-                        .setExpireTime(Convert.timestamp(key.until())));
-        user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
-        user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
-        user.standing().access().terms().ifPresent(accepted -> {
+                        .setExpireTime(Convert.timestamp(key.expiresAt())));
+        user.details().profile().bouncedAt().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
+        user.lifecycle().expiresAt().map(Convert::timestamp).ifPresent(message::setEndTime);
+        user.details().access().terms().ifPresent(accepted -> {
             message.setTermsVersion(accepted.version()).setTermsAcceptTime(Convert.timestamp(accepted.time()));
             accepted.translation().ifPresent(message::setTermsLanguage);
         });
-        Optional.of(user.standing().profile().pageLanguage())
+        Optional.of(user.details().profile().pageLanguage())
                 .filter(tag -> !tag.isEmpty())
                 .ifPresent(message::setPageLanguage);
-        user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
-        for (Penalties local : user.standing().history().localPenalties()) {
+        user.details().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
+        for (Penalties local : user.details().history().localPenalties()) {
             local.pausedUntil()
                     .ifPresent(until -> message.addLocalSuspensionsBuilder()
                             .setBranch(local.place().branch())

@@ -1,11 +1,11 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.Capacity;
-import dlsms.core.seat.value.UserId;
-import dlsms.feature.imports.MissingPeople;
-import dlsms.feature.imports.Upload;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.MissingUserFinder;
+import dlsms.feature.imports.table.Upload;
 import dlsms.service.Gateway;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -25,9 +25,9 @@ import java.util.Optional;
 public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndServiceImplBase {
 
     private final AccountEnds ends;
-    private final MissingPeople missing;
+    private final MissingUserFinder missing;
 
-    public AccountEndApi(Gateway gateway, MissingPeople missing) {
+    public AccountEndApi(Gateway gateway, MissingUserFinder missing) {
         this.ends = new AccountEnds(gateway);
         this.missing = missing;
     }
@@ -56,19 +56,21 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
     public void endUsers(EndUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Replies.send(
                 to,
-                incoming -> ends.end(incoming.call(""), ids(request.getUserIdsList()), request.getDays()),
+                incoming -> ends.scheduleEnd(incoming.call(""), ids(request.getUserIdsList()), request.getDays()),
                 AccountEndApi::overview);
     }
 
     @Override
     public void listEndingUsers(ListEndingUsersRequest request, StreamObserver<UserList> to) {
-        Replies.sendList(to, incoming -> ends.ending(incoming.read()), AccountEndApi::list);
+        Replies.sendList(to, incoming -> ends.listEnding(incoming.read()), AccountEndApi::list);
     }
 
     @Override
     public void keepUsers(KeepUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Replies.send(
-                to, incoming -> ends.keep(incoming.call(""), ids(request.getUserIdsList())), AccountEndApi::overview);
+                to,
+                incoming -> ends.cancelEnd(incoming.call(""), ids(request.getUserIdsList())),
+                AccountEndApi::overview);
     }
 
     private static List<UserId> ids(List<Integer> numbers) {
@@ -77,16 +79,16 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
 
     private static UserList list(List<User> users) {
         var list = UserList.newBuilder().setTotalCount(users.size());
-        for (User user : users.subList(0, Math.min(users.size(), AccountEnds.LISTED_MAX))) {
+        for (User user : users.subList(0, Math.min(users.size(), AccountEnds.ACCOUNTS_MAX))) {
             var added = list.addUsersBuilder()
                     .setId(user.number())
                     .setStudentId(user.studentId())
                     .setName(user.name())
                     .setRole(dlsms.wire.v1.User.Role.STUDENT)
                     .setCreateTime(Convert.timestamp(user.created()))
-                    .setGroup(user.standing().group())
-                    .setEmail(user.standing().profile().get(ProfileField.EMAIL));
-            user.life().ends().map(Convert::timestamp).ifPresent(added::setEndTime);
+                    .setGroup(user.details().group())
+                    .setEmail(user.details().profile().get(ProfileField.EMAIL));
+            user.lifecycle().expiresAt().map(Convert::timestamp).ifPresent(added::setEndTime);
         }
         return list.build();
     }
@@ -95,7 +97,7 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
         Capacity capacity = overview.capacity();
         return dlsms.wire.v1.AccountEnds.newBuilder()
                 .setUnusedMonths(overview.unusedMonths())
-                .setEndingCount(overview.ending())
+                .setEndingCount(overview.endingCount())
                 .setUserCount(capacity.users())
                 .setUsersMax(capacity.usersMax())
                 .setExpectedCount(capacity.usersExpected())

@@ -1,13 +1,13 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.state.AccountReview;
-import dlsms.core.seat.state.Capacity;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.UnusedAccounts;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.User;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.state.AccountReview;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.UnusedAccountExpiry;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 public final class AccountEnds {
 
     /** The maximum number of accounts in one request or response. */
-    public static final int LISTED_MAX = 20_000;
+    public static final int ACCOUNTS_MAX = 20_000;
 
     private static final int DAYS_MAX = 365;
 
@@ -35,40 +35,40 @@ public final class AccountEnds {
 
     /**
      * @param unusedMonths the months after which an unused account ends; 0 if unused accounts are kept
-     * @param ending the number of accounts that are scheduled to end
+     * @param endingCount the number of accounts that are scheduled to end
      */
-    public record Overview(int unusedMonths, int ending, Capacity capacity) {}
+    public record Overview(int unusedMonths, int endingCount, Capacity capacity) {}
 
     public CompletableFuture<Result<Overview>> overview(Call call) {
         return gateway.read(call, this::overview);
     }
 
-    private Overview overview(SeatState state) {
+    private Overview overview(LibraryState state) {
         return new Overview(
-                UnusedAccounts.of(state).map(UnusedAccounts::months).orElse(0),
-                state.accounts().ending(),
+                UnusedAccountExpiry.of(state).map(UnusedAccountExpiry::months).orElse(0),
+                state.accounts().expiringCount(),
                 Capacity.of(state, gateway.machine().policy(), gateway.now()));
     }
 
     public CompletableFuture<Result<Overview>> setUnusedMonths(Call call, Optional<Integer> months) {
-        boolean isPossible = months.filter(
-                        each -> each == 0 || each >= UnusedAccounts.MONTHS_MIN && each <= UnusedAccounts.MONTHS_MAX)
+        boolean isValid = months.filter(each ->
+                        each == 0 || each >= UnusedAccountExpiry.MONTHS_MIN && each <= UnusedAccountExpiry.MONTHS_MAX)
                 .isPresent();
-        String range = UnusedAccounts.MONTHS_MIN + " to " + UnusedAccounts.MONTHS_MAX + ", or 0";
-        return Inputs.check(require(isPossible, "unused_months", "unused_months is " + range))
+        String range = UnusedAccountExpiry.MONTHS_MIN + " to " + UnusedAccountExpiry.MONTHS_MAX + ", or 0";
+        return Inputs.check(require(isValid, "unused_months", "unused_months is " + range))
                 .then(valid -> gateway.propose(
-                        call, new AccountCommand.SetUnusedMonths(months.orElseThrow()), SeatAnswer::outcome))
-                .thenCompose(done -> gateway.readAfter(call, done, (state, any) -> overview(state)));
+                        call, new AccountCommand.SetUnusedMonths(months.orElseThrow()), CommandAnswer::outcome))
+                .thenCompose(done -> gateway.readAfterWrite(call, done, (state, any) -> overview(state)));
     }
 
     /** Returns the accounts that are scheduled to end, earliest first. */
-    public CompletableFuture<Result<List<User>>> ending(Call call) {
+    public CompletableFuture<Result<List<User>>> listEnding(Call call) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
                         users.stream()
-                                .filter(user -> user.life().ends().isPresent())
+                                .filter(user -> user.lifecycle().expiresAt().isPresent())
                                 .sorted(Comparator.comparing(
-                                        user -> user.life().ends().orElseThrow()))
+                                        user -> user.lifecycle().expiresAt().orElseThrow()))
                                 .toList(),
                         result.basis()))));
     }
@@ -78,48 +78,54 @@ public final class AccountEnds {
      *
      * @param days the number of days until the accounts end; 0 for the default
      */
-    public CompletableFuture<Result<Overview>> end(Call call, List<UserId> users, int days) {
-        int left = days == 0 ? (int) AccountReview.WARNING.toDays() : days;
-        return Inputs.check(listed(users), require(left >= 1 && left <= DAYS_MAX, "days", "days is 1 to " + DAYS_MAX))
-                .then(valid -> gateway.read(call, state -> cannotEnd(state, users)))
+    public CompletableFuture<Result<Overview>> scheduleEnd(Call call, List<UserId> users, int days) {
+        int daysLeft = days == 0 ? (int) AccountReview.NOTICE_PERIOD.toDays() : days;
+        return Inputs.check(
+                        validateUserIds(users),
+                        require(daysLeft >= 1 && daysLeft <= DAYS_MAX, "days", "days is 1 to " + DAYS_MAX))
+                .then(valid -> gateway.read(call, state -> checkCanEnd(state, users)))
                 .thenApply(result -> result.flatMap(problem -> Inputs.check(problem)))
-                .thenCompose(result ->
-                        result.then(valid -> write(call, users, piece -> new AccountCommand.EndAccounts(piece, left))));
+                .thenCompose(result -> result.then(valid ->
+                        writeInBatches(call, users, batch -> new AccountCommand.EndAccounts(batch, daysLeft))));
     }
 
-    private static Optional<Failure> cannotEnd(SeatState state, List<UserId> users) {
+    private static Optional<Failure> checkCanEnd(LibraryState state, List<UserId> users) {
         return users.stream()
-                .filter(id -> state.user(id).filter(User::canEnd).isEmpty())
+                .filter(id -> state.user(id).filter(User::canExpire).isEmpty())
                 .findFirst()
                 .map(id -> Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE,
+                        Failure.InvalidReason.BAD_VALUE,
                         "user_ids",
                         "account " + id + " can't end: it is unknown, erased, or belongs to staff or a device"));
     }
 
     /** Keeps accounts that were scheduled to end. */
-    public CompletableFuture<Result<Overview>> keep(Call call, List<UserId> users) {
-        return Inputs.check(listed(users)).then(valid -> write(call, users, AccountCommand.NoteUse::new));
+    public CompletableFuture<Result<Overview>> cancelEnd(Call call, List<UserId> users) {
+        return Inputs.check(validateUserIds(users))
+                .then(valid -> writeInBatches(call, users, AccountCommand.NoteUse::new));
     }
 
     /** Writes the accounts in batches, one after the other. Batches are idempotent, so they need no request id. */
-    private CompletableFuture<Result<Overview>> write(
+    private CompletableFuture<Result<Overview>> writeInBatches(
             Call call, List<UserId> users, Function<List<UserId>, AccountCommand> command) {
         int size = Math.min(users.size(), AccountCommand.ACCOUNTS_MAX);
-        return gateway.propose(call.as(""), command.apply(users.subList(0, size)), SeatAnswer::outcome)
+        return gateway.propose(call.withRequestId(""), command.apply(users.subList(0, size)), CommandAnswer::outcome)
                 .thenCompose(done -> size == users.size()
-                        ? gateway.readAfter(call, done, (state, any) -> overview(state))
-                        : done.then(any -> write(call, List.copyOf(users.subList(size, users.size())), command)));
+                        ? gateway.readAfterWrite(call, done, (state, any) -> overview(state))
+                        : done.then(
+                                any -> writeInBatches(call, List.copyOf(users.subList(size, users.size())), command)));
     }
 
-    private static Optional<Failure> listed(List<UserId> users) {
+    private static Optional<Failure> validateUserIds(List<UserId> users) {
         return require(
-                !users.isEmpty() && users.size() <= LISTED_MAX,
+                !users.isEmpty() && users.size() <= ACCOUNTS_MAX,
                 "user_ids",
-                "user_ids names 1 to " + LISTED_MAX + " accounts");
+                "user_ids names 1 to " + ACCOUNTS_MAX + " accounts");
     }
 
-    private static Optional<Failure> require(boolean holds, String field, String text) {
-        return holds ? Optional.empty() : Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
+    private static Optional<Failure> require(boolean condition, String field, String text) {
+        return condition
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text));
     }
 }

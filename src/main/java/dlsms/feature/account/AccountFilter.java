@@ -1,8 +1,8 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.StaffRole;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,18 +24,18 @@ public record AccountFilter(String role, String group, boolean onlySuspended) {
 
     boolean matches(User user, Instant now) {
         return (role.isEmpty() || role.equals(roleOf(user)))
-                && (group.isEmpty() || group.equalsIgnoreCase(user.standing().group()))
+                && (group.isEmpty() || group.equalsIgnoreCase(user.details().group()))
                 && (!onlySuspended || isSuspended(user, now));
     }
 
     private static String roleOf(User user) {
-        return user.role() == Role.STUDENT && user.assignment().isGiven()
+        return user.role() == Role.STUDENT && user.assignment().isAssigned()
                 ? user.assignment().role().name()
                 : user.role().name();
     }
 
     private static boolean isSuspended(User user, Instant now) {
-        return user.standing().penalties().stream()
-                .anyMatch(each -> each.suspension(now).isPresent());
+        return user.details().penalties().stream()
+                .anyMatch(each -> each.activeSuspensionEnd(now).isPresent());
     }
 }

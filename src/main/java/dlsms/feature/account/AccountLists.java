@@ -1,9 +1,9 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -30,12 +30,12 @@ final class AccountLists {
      * @param after only accounts with a higher number are returned
      */
     CompletableFuture<Result<List<User>>> find(Call call, String query, AccountFilter filter, UserId after, int max) {
-        return Inputs.check(Inputs.unless(
+        return Inputs.check(Inputs.require(
                         filter.hasValidRole(), "role", "role must be one of " + String.join(", ", AccountFilter.ROLES)))
-                .then(valid -> matching(call, query, filter, after, max));
+                .then(valid -> findMatching(call, query, filter, after, max));
     }
 
-    private CompletableFuture<Result<List<User>>> matching(
+    private CompletableFuture<Result<List<User>>> findMatching(
             Call call, String query, AccountFilter filter, UserId after, int max) {
         Instant now = gateway.now();
         if (!Accounts.mayBrowse(call)) {
@@ -48,7 +48,7 @@ final class AccountLists {
                                     .stream()
                                     .toList())
                     .thenApply(result -> result.map(found -> {
-                        Accounts.logged(call, found.stream().findFirst().map(User::id));
+                        Accounts.logDeskLookup(call, found.stream().findFirst().map(User::id));
                         return found;
                     }));
         }
@@ -67,27 +67,27 @@ final class AccountLists {
 
     private record Candidates(List<User> all, Optional<User> cardHolder) {}
 
-    static Optional<User> cardHolder(SeatState state, String card) {
-        return state.userWith(ProfileField.CARD, card);
+    static Optional<User> cardHolder(LibraryState state, String card) {
+        return state.userByField(ProfileField.CARD, card);
     }
 
     /** Returns the accounts whose card another account has too, ordered by number. Gates don't know these cards. */
-    CompletableFuture<Result<List<User>>> withSharedCard(Call call, UserId after, int max) {
+    CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId after, int max) {
         return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(
-                        () -> new Result.Ok<>(AccountSearch.withSharedCard(users, after, max), result.basis()))));
+                        () -> new Result.Ok<>(AccountSearch.findWithSharedCard(users, after, max), result.basis()))));
     }
 
     /** Returns the programs and devices with a valid key that a person has issued, ordered by number. */
-    CompletableFuture<Result<List<User>>> withKeyFrom(Call call, UserId issuer, UserId after, int max) {
+    CompletableFuture<Result<List<User>>> findByKeyIssuer(Call call, UserId issuer, UserId after, int max) {
         return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
                         users.stream()
                                 .filter(user -> user.id().compareTo(after) > 0
                                         && !user.security().keys().isEmpty())
-                                .filter(user -> user.security().keysAt(gateway.now()).stream()
+                                .filter(user -> user.security().validKeysAt(gateway.now()).stream()
                                         .anyMatch(key -> key.issuer().equals(issuer)))
                                 .limit(max)
                                 .toList(),

@@ -1,9 +1,9 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
-import dlsms.service.PlainText;
+import dlsms.core.model.User;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
+import dlsms.service.SearchText;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -18,18 +18,19 @@ import java.util.stream.Stream;
  */
 final class AccountSearch {
 
-    private final ConcurrentHashMap<UserId, Indexed> known = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<UserId, IndexedUser> cache = new ConcurrentHashMap<>();
 
-    /** @param text the user's searchable fields, normalized by {@link PlainText#of} */
-    private record Indexed(User user, String text) {
+    /** @param text the user's searchable fields, normalized by {@link SearchText#normalize} */
+    private record IndexedUser(User user, String text) {
 
-        static Indexed of(User user) {
-            String name = PlainText.of(user.name());
-            String written = PlainText.withoutUmlauts(user.name());
-            return new Indexed(
+        static IndexedUser of(User user) {
+            String name = SearchText.normalize(user.name());
+            String transliterated = SearchText.normalizeExpandingUmlauts(user.name());
+            return new IndexedUser(
                     user,
-                    PlainText.of(user.studentId()) + "\n" + name + "\n"
-                            + PlainText.of(user.standing().card()) + (written.equals(name) ? "" : "\n" + written));
+                    SearchText.normalize(user.studentId()) + "\n" + name + "\n"
+                            + SearchText.normalize(user.details().card())
+                            + (transliterated.equals(name) ? "" : "\n" + transliterated));
         }
     }
 
@@ -38,23 +39,23 @@ final class AccountSearch {
      * @param cardHolder a user who matches in any case
      */
     List<User> find(Collection<User> users, String query, Optional<User> cardHolder, UserId after, int max) {
-        List<String> words = Stream.of(PlainText.of(query).split(" "))
+        List<String> words = Stream.of(SearchText.normalize(query).split(" "))
                 .filter(word -> !word.isEmpty())
                 .toList();
         return users.stream()
                 .filter(user -> user.id().compareTo(after) > 0)
                 .filter(user -> words.isEmpty()
                         || cardHolder.orElse(null) == user
-                        || words.stream().allMatch(text(user)::contains))
+                        || words.stream().allMatch(searchText(user)::contains))
                 .limit(max)
                 .toList();
     }
 
-    static List<User> withSharedCard(List<User> users, UserId after, int max) {
+    static List<User> findWithSharedCard(List<User> users, UserId after, int max) {
         return users.stream()
-                .filter(user -> !user.standing().card().isEmpty())
+                .filter(user -> !user.details().card().isEmpty())
                 .collect(Collectors.groupingBy(
-                        user -> TypedText.key(user.standing().card())))
+                        user -> TypedText.key(user.details().card())))
                 .values()
                 .stream()
                 .filter(holders -> holders.size() > 1)
@@ -65,13 +66,13 @@ final class AccountSearch {
                 .toList();
     }
 
-    private String text(User user) {
-        Indexed before = known.get(user.id());
-        if (before != null && before.user() == user) {
-            return before.text();
+    private String searchText(User user) {
+        IndexedUser cached = cache.get(user.id());
+        if (cached != null && cached.user() == user) {
+            return cached.text();
         }
-        Indexed now = Indexed.of(user);
-        known.put(user.id(), now);
-        return now.text();
+        IndexedUser indexed = IndexedUser.of(user);
+        cache.put(user.id(), indexed);
+        return indexed.text();
     }
 }

@@ -1,40 +1,40 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.Application;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.OneTimeCode;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.Permission;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Application;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Loan;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.OneTimeCode;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.node.Clock;
 import dlsms.engine.node.Deadline;
 import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.ResetCodes;
 import dlsms.integration.auth.StrictMode;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.DeskLookups;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.util.List;
@@ -47,24 +47,24 @@ import java.util.regex.Pattern;
 /** Manages the accounts of students and staff. Thread-safe. */
 public final class Accounts {
 
-    private static final Result<Optional<User>> TOO_EARLY =
+    private static final Result<Optional<User>> NOT_READY =
             Result.failed(new Failure.Unavailable(Failure.Reason.NOT_READY, "the first accounts are being made"));
 
     private static final String ME = "me";
-    private static final String STUDENT = "student:";
-    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+    private static final String STUDENT_PREFIX = "student:";
+    private static final Pattern ACCOUNT_NUMBER = Pattern.compile("[0-9]{1,9}");
 
     /** The lifetime of a one-time code: long enough to hand the code out at the desk or to send it by email. */
-    private static final int CODE_DAYS = 3;
+    private static final int CODE_LIFETIME_DAYS = 3;
 
     private final Gateway gateway;
     private final Passwords passwords;
-    private final OwnerMails mails;
+    private final AccountOwnerMailer mails;
     private final PasswordMails passwordMails;
     private final boolean isStrict;
     private final AccountLists lists;
 
-    Accounts(Gateway gateway, Passwords passwords, OwnerMails mails, boolean isStrict) {
+    Accounts(Gateway gateway, Passwords passwords, AccountOwnerMailer mails, boolean isStrict) {
         this.mails = mails;
         this.passwordMails = new PasswordMails(gateway, mails);
         this.isStrict = isStrict;
@@ -74,8 +74,8 @@ public final class Accounts {
     }
 
     /** Sends the emails that are still held back. Call it when the node stops. */
-    public void sendWaitingMails() {
-        passwordMails.sendWaiting();
+    public void sendPendingMails() {
+        passwordMails.sendPending();
     }
 
     /** The data entered to register an account. */
@@ -89,20 +89,22 @@ public final class Accounts {
 
     /**
      * Finds the user with a student ID, or returns empty. While the initial accounts are being created, an unknown ID
-     * fails with {@link #TOO_EARLY}, because its account may be created soon.
+     * fails with {@link #NOT_READY}, because its account may be created soon.
      */
-    CompletableFuture<Result<Optional<User>>> byStudentId(Call call, String studentId) {
-        boolean early = gateway.readiness().makesAccounts(); // check first: creation may finish after the read
+    CompletableFuture<Result<Optional<User>>> findByStudentId(Call call, String studentId) {
+        boolean isBootstrapping =
+                gateway.readiness().isCreatingAccounts(); // check first: creation may finish after the read
         return gateway.read(call, state -> state.userByStudentId(studentId))
-                .thenApply(result -> result.flatMap(user -> early && user.isEmpty() ? TOO_EARLY : Result.ok(user)));
+                .thenApply(result ->
+                        result.flatMap(user -> isBootstrapping && user.isEmpty() ? NOT_READY : Result.ok(user)));
     }
 
     /** Finds the user with a student ID or, if there is none, the only one with that email address. */
-    CompletableFuture<Result<Optional<User>>> byIdOrEmail(Call call, String typed) {
-        return byStudentId(call, typed)
+    CompletableFuture<Result<Optional<User>>> findByIdOrEmail(Call call, String typed) {
+        return findByStudentId(call, typed)
                 .thenCompose(result -> result.then(user -> user.isPresent() || !typed.contains("@")
                         ? CompletableFuture.completedFuture(result)
-                        : gateway.read(call, state -> state.userWith(ProfileField.EMAIL, typed))));
+                        : gateway.read(call, state -> state.userByField(ProfileField.EMAIL, typed))));
     }
 
     boolean has(Behaviour behaviour) {
@@ -110,25 +112,25 @@ public final class Accounts {
     }
 
     /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
-    CompletableFuture<Result<Assignment>> validated(Call call, Assignment typed) {
-        return Inputs.check(gateway.tooNew(typed.behaviour()))
+    CompletableFuture<Result<Assignment>> validateAssignment(Call call, Assignment typed) {
+        return Inputs.check(gateway.checkLevel(typed.requiredBehaviour()))
                 .then(valid -> gateway.read(
                         call,
-                        state -> Result.each(
+                        state -> Result.mapAll(
                                         typed.branches(),
-                                        name -> Result.of(state.places().namedBranch(name), Refusal.BRANCH_UNKNOWN))
-                                .map(known -> typed.renamed(state.places()::branch))))
+                                        name -> Result.of(state.places().findBranch(name), Refusal.BRANCH_UNKNOWN))
+                                .map(known -> typed.withBranchesRenamed(state.places()::branch))))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
     /** Returns whether no person has a staff account, and none is being created. */
-    boolean lacksStaff() {
-        return !gateway.readiness().makesAccounts()
-                && !gateway.machine().roles().hasStaff();
+    boolean needsFirstStaff() {
+        return !gateway.readiness().isCreatingAccounts()
+                && !gateway.machine().userAccess().hasStaff();
     }
 
     /** Returns whether the university may assign staff roles. */
-    boolean canAssign() {
+    boolean canAssignRoles() {
         return gateway.has(Behaviour.STAFF_ROLES);
     }
 
@@ -138,14 +140,14 @@ public final class Accounts {
     }
 
     /** Finds the user who is linked to a person at the university. */
-    CompletableFuture<Result<Optional<User>>> byIdentity(Call call, ExternalIdentity identity) {
+    CompletableFuture<Result<Optional<User>>> findByIdentity(Call call, ExternalIdentity identity) {
         return gateway.read(call, state -> state.userByIdentity(identity));
     }
 
     /** Finds, links or creates the account of a person whom the university has authenticated. */
-    CompletableFuture<Result<User>> link(Call call, SeatCommand.LinkPerson command) {
+    CompletableFuture<Result<User>> link(Call call, LibraryCommand.LinkPerson command) {
         return gateway.change(Call.bySystem("", call.timeout()), command, User.class)
-                .thenCompose(done -> gateway.readAfter(
+                .thenCompose(done -> gateway.readAfterWrite(
                         call, done, (state, user) -> state.user(user.id()).orElse(user)));
     }
 
@@ -158,27 +160,29 @@ public final class Accounts {
         if (reference.isEmpty() || reference.equals(ME)) {
             UserId self = call.actor().user();
             return CompletableFuture.completedFuture(
-                    self.value() == 0 ? bad("'me' is nobody: this token belongs to no account") : Result.ok(self));
+                    self.value() == 0
+                            ? invalidReference("'me' is nobody: this token belongs to no account")
+                            : Result.ok(self));
         }
-        if (NUMBER.matcher(reference).matches()) {
+        if (ACCOUNT_NUMBER.matcher(reference).matches()) {
             var id = new UserId(Integer.parseInt(reference));
-            return CompletableFuture.completedFuture(Result.ok(DeskLookups.logged(call.actor(), id)));
+            return CompletableFuture.completedFuture(Result.ok(DeskLookups.log(call.actor(), id)));
         }
-        if (!reference.startsWith(STUDENT)) {
+        if (!reference.startsWith(STUDENT_PREFIX)) {
             return CompletableFuture.completedFuture(
-                    bad("user is 'me', the number of an account, or 'student:' and a student ID"));
+                    invalidReference("user is 'me', the number of an account, or 'student:' and a student ID"));
         }
         // Only staff may learn whether another person has an account.
         return gateway.read(
                         call,
-                        state -> state.userByStudentId(reference.substring(STUDENT.length()))
+                        state -> state.userByStudentId(reference.substring(STUDENT_PREFIX.length()))
                                 .map(User::id)
                                 .or(() -> userOfFirstAttempt(call))
-                                .filter(call.actor()::mayAskFor))
-                .thenApply(result -> result.map(found -> logged(call, found))
+                                .filter(call.actor()::mayQuery))
+                .thenApply(result -> result.map(found -> logDeskLookup(call, found))
                         .flatMap(found -> found.map(Result::ok)
                                 .orElseGet(() -> !call.actor().rights().isNone()
-                                        ? unknown()
+                                        ? unknownAccount()
                                         : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
     }
 
@@ -201,30 +205,30 @@ public final class Accounts {
             case Outcome.Changed(DrawEntry entry) -> Optional.of(entry.user());
             case Outcome.Changed(Loan loan) -> Optional.of(loan.user());
             case Outcome.Changed(Application application) -> Optional.of(application.user());
-            case Outcome.Reserved(Reservation made) -> Optional.of(made.user());
-            case Outcome.ReservedSeveral(List<Reservation> made) ->
-                made.stream().findFirst().map(Reservation::user);
+            case Outcome.Reserved(Reservation created) -> Optional.of(created.user());
+            case Outcome.ReservedSeveral(List<Reservation> created) ->
+                created.stream().findFirst().map(Reservation::user);
             case Outcome.WaitlistJoined(WaitlistEntry entry) -> Optional.of(entry.user());
             default -> Optional.empty();
         };
     }
 
-    private static Result<UserId> bad(String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "user", text));
+    private static Result<UserId> invalidReference(String text) {
+        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "user", text));
     }
 
-    private static <T> Result<T> unknown() {
+    private static <T> Result<T> unknownAccount() {
         return Result.failed(new Failure.Rejected(Refusal.ACCOUNT_UNKNOWN.rejected()));
     }
 
     public CompletableFuture<Result<User>> get(Call call, UserId id) {
-        return Inputs.check(Inputs.mayAskFor(call, id))
+        return Inputs.check(Inputs.checkActsFor(call, id))
                 .then(valid -> gateway.read(
                         call,
                         state -> gateway.machine().accounts().isRemoved(id)
-                                ? Optional.of(state.accounts().orErased(id))
+                                ? Optional.of(state.accounts().getOrPlaceholder(id))
                                 : state.user(id)))
-                .thenApply(result -> result.flatMap(user -> user.map(Result::ok).orElseGet(Accounts::unknown)));
+                .thenApply(result -> result.flatMap(user -> user.map(Result::ok).orElseGet(Accounts::unknownAccount)));
     }
 
     /**
@@ -240,12 +244,12 @@ public final class Accounts {
     /** Returns whether the caller may learn whose account a reference names. */
     public static boolean mayLearnName(Call call, String reference, UserId id) {
         return mayBrowse(call)
-                || reference.startsWith(STUDENT)
+                || reference.startsWith(STUDENT_PREFIX)
                 || call.actor().user().equals(id);
     }
 
-    static Optional<UserId> logged(Call call, Optional<UserId> found) {
-        DeskLookups.logged(call.actor(), found.orElse(DeskLookups.NOBODY));
+    static Optional<UserId> logDeskLookup(Call call, Optional<UserId> found) {
+        DeskLookups.log(call.actor(), found.orElse(DeskLookups.UNKNOWN_USER));
         return found;
     }
 
@@ -258,8 +262,8 @@ public final class Accounts {
         return lists.find(call, query, new AccountFilter("", "", false), after, max);
     }
 
-    public CompletableFuture<Result<List<User>>> withSharedCard(Call call, UserId after, int max) {
-        return lists.withSharedCard(call, after, max);
+    public CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId after, int max) {
+        return lists.findWithSharedCard(call, after, max);
     }
 
     AccountLists lists() {
@@ -270,7 +274,9 @@ public final class Accounts {
     CompletableFuture<Result<User>> recordKey(Call call, User program, String kind, UserId issuer, int days) {
         return gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                 ? gateway.change(
-                        call.part("key"), new CredentialCommand.IssueKey(program.id(), kind, issuer, days), User.class)
+                        call.forStep("key"),
+                        new CredentialCommand.IssueKey(program.id(), kind, issuer, days),
+                        User.class)
                 : CompletableFuture.completedFuture(Result.ok(program));
     }
 
@@ -280,7 +286,7 @@ public final class Accounts {
         if (!isStrict) {
             return CompletableFuture.completedFuture(valid);
         }
-        return valid.then(fine -> gateway.runAsync(() -> StrictMode.isStrong(password, studentId)
+        return valid.then(ok -> gateway.runAsync(() -> StrictMode.isStrong(password, studentId)
                 ? valid
                 : Result.failed(
                         new Failure.Rejected(Refusal.PASSWORD_TOO_WEAK.rejected(StrictMode.PASSWORD_CHARS_MIN)))));
@@ -288,7 +294,7 @@ public final class Accounts {
 
     /** Creates a staff account. */
     public CompletableFuture<Result<User>> addStaff(Call call, Registration registration) {
-        if (OwnIds.isProgram(registration.studentId()) && has(Behaviour.CREDENTIAL_ORIGINS)) {
+        if (MachineAccountIds.isProgram(registration.studentId()) && has(Behaviour.CREDENTIAL_ORIGINS)) {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.Rejected(Refusal.ACCOUNT_KIND_FIXED.rejected())));
         }
@@ -296,19 +302,20 @@ public final class Accounts {
     }
 
     /** Creates an account without a password, or updates the account if it exists. */
-    CompletableFuture<Result<User>> put(Call call, String studentId, UserChange change) {
-        var command = new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow(studentId, change, "")), CODE_DAYS);
+    CompletableFuture<Result<User>> createOrUpdate(Call call, String studentId, UserChange change) {
+        var command = new LibraryCommand.ImportUsers(
+                List.of(new LibraryCommand.UserRow(studentId, change, "")), CODE_LIFETIME_DAYS);
         return gateway.propose(call, command, Outcome.Imported.class, done -> done)
-                .thenCompose(result -> result.thenShow(done -> byStudentId(call, studentId)))
-                .thenApply(result -> result.flatMap(user -> user.map(Result::ok).orElseGet(Accounts::unknown)));
+                .thenCompose(result -> result.thenRead(done -> findByStudentId(call, studentId)))
+                .thenApply(result -> result.flatMap(user -> user.map(Result::ok).orElseGet(Accounts::unknownAccount)));
     }
 
     CompletableFuture<Result<Boolean>> isLastAdministrator(Call call, User user) {
         return gateway.read(call, state -> state.isLastAdministrator(user));
     }
 
-    void noteUse(User user) {
-        gateway.machine().accounts().use(user.id());
+    void recordActivity(User user) {
+        gateway.machine().accounts().recordUse(user.id());
     }
 
     Clock clock() {
@@ -316,7 +323,7 @@ public final class Accounts {
     }
 
     /** Validates a registration, before any expensive work is done. */
-    Result<Inputs.Success> check(Call call, Registration registration) {
+    Result<Inputs.Success> validate(Call call, Registration registration) {
         return Inputs.check(
                 Inputs.text(TextRule.REQUEST_ID, call.requestId()),
                 Inputs.required(TextRule.STUDENT_ID, registration.studentId()),
@@ -328,12 +335,13 @@ public final class Accounts {
     CompletableFuture<Result<User>> add(Call call, Registration registration, Role role) {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
-        return check(call, registration)
+        return validate(call, registration)
                 .then(valid -> checkStrength(registration.password(), registration.studentId()))
-                .thenCompose(result -> result.then(valid -> hashed(call, registration, role)))
+                .thenCompose(result -> result.then(valid -> hashPassword(call, registration, role)))
                 .thenCompose(result -> result.then(hash -> {
-                    var command = new SeatCommand.Register(registration.studentId(), registration.name(), hash, role);
-                    Call rest = call.within(deadline.left(clock));
+                    var command =
+                            new LibraryCommand.Register(registration.studentId(), registration.name(), hash, role);
+                    Call rest = call.withTimeout(deadline.remaining(clock));
                     return gateway.propose(rest, command, Outcome.Registered.class, Outcome.Registered::user)
                             .thenApply(registered -> registered.flatMap(user -> requireSamePassword(user, hash)));
                 }));
@@ -345,52 +353,52 @@ public final class Accounts {
                         change.studentId().flatMap(id -> Inputs.required(TextRule.STUDENT_ID, id)),
                         Inputs.texts(change.texts()))
                 .then(valid -> change.texts().containsKey(ProfileField.EMAIL)
-                        ? changeWithAddress(call, user, change)
-                        : gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class));
+                        ? changeWithEmail(call, user, change)
+                        : gateway.change(call, new LibraryCommand.ChangeUser(user, change), User.class));
     }
 
     /** Also warns the old address, because whoever gets the account's emails can reset its password. */
-    private CompletableFuture<Result<User>> changeWithAddress(Call call, UserId user, UserChange change) {
+    private CompletableFuture<Result<User>> changeWithEmail(Call call, UserId user, UserChange change) {
         return gateway.read(call, state -> state.user(user))
-                .thenCompose(result ->
-                        result.then(before -> gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class)
-                                .thenApply(changed -> changed.map(after -> {
-                                    before.filter(old -> !TypedText.same(email(old), email(after)))
-                                            .ifPresent(old -> mails.send(old, "address-changed"));
-                                    return after;
-                                }))));
+                .thenCompose(result -> result.then(before -> gateway.change(
+                                call, new LibraryCommand.ChangeUser(user, change), User.class)
+                        .thenApply(changed -> changed.map(after -> {
+                            before.filter(old -> !TypedText.areEquivalent(email(old), email(after)))
+                                    .ifPresent(old -> mails.send(old, "address-changed"));
+                            return after;
+                        }))));
     }
 
     private static String email(User user) {
-        return user.standing().profile().get(ProfileField.EMAIL);
+        return user.details().profile().get(ProfileField.EMAIL);
     }
 
     /** Erases an account, so that its user can no longer be identified. */
     public CompletableFuture<Result<User>> erase(Call call, UserId user) {
-        return gateway.change(call, new SeatCommand.EraseUser(user), User.class);
+        return gateway.change(call, new LibraryCommand.EraseUser(user), User.class);
     }
 
     /** Signs a user out on all devices by invalidating the user's tokens. */
     public CompletableFuture<Result<User>> signOut(Call call, UserId user) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(valid -> gateway.change(call, new SeatCommand.SignOut(user), User.class));
+        return Inputs.check(Inputs.checkActsFor(call, user))
+                .then(valid -> gateway.change(call, new LibraryCommand.SignOut(user), User.class));
     }
 
     /**
      * A one-time code for setting a password.
      *
-     * @param until when the code expires
+     * @param expiresAt when the code expires
      */
-    public record OneTime(String code, Instant until) {
+    public record IssuedCode(String code, Instant expiresAt) {
 
         @Override
         public String toString() {
-            return "IssuedCode(" + until + ")";
+            return "IssuedCode(" + expiresAt + ")";
         }
     }
 
     /** Creates a one-time code for a user who has forgotten their password or never had one. */
-    public CompletableFuture<Result<OneTime>> createCode(Call call, UserId id) {
+    public CompletableFuture<Result<IssuedCode>> createCode(Call call, UserId id) {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         return get(call, id)
                 .thenCompose(result -> result.then(user -> {
@@ -398,14 +406,15 @@ public final class Accounts {
                     String issuer = gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                             ? "by " + call.actor().user() + "\n"
                             : "";
-                    String code = codes().code(issuer + request, user.studentId());
+                    String code = codes().create(issuer + request, user.studentId());
                     String hash = codes().hash(code, user.studentId());
                     return gateway.change(
                                     call,
-                                    new SeatCommand.SetCode(id, hash, isStrict ? StrictMode.CODE_DAYS : CODE_DAYS),
+                                    new LibraryCommand.SetCode(
+                                            id, hash, isStrict ? StrictMode.CODE_LIFETIME_DAYS : CODE_LIFETIME_DAYS),
                                     User.class)
-                            .thenCompose(set -> gateway.readAfter(
-                                    call, set, (state, changed) -> new OneTime(code, validUntil(state, id, hash))));
+                            .thenCompose(set -> gateway.readAfterWrite(
+                                    call, set, (state, changed) -> new IssuedCode(code, validUntil(state, id, hash))));
                 }));
     }
 
@@ -413,27 +422,27 @@ public final class Accounts {
      * Returns the code's expiry time, or the current time if this is a retry and the code has since been used or
      * replaced.
      */
-    private Instant validUntil(SeatState state, UserId id, String hash) {
+    private Instant validUntil(LibraryState state, UserId id, String hash) {
         return state.user(id)
-                .flatMap(user -> user.standing().code())
+                .flatMap(user -> user.details().signInCode())
                 .filter(known -> known.hash().equals(hash))
-                .map(OneTimeCode::until)
+                .map(OneTimeCode::expiresAt)
                 .orElseGet(gateway::now);
     }
 
     /** Returns whether the code is the user's one-time code and has not expired. */
-    boolean isCode(User user, String code) {
-        return user.standing()
-                .code()
-                .filter(known -> gateway.now().isBefore(known.until()))
+    boolean isValidCode(User user, String code) {
+        return user.details()
+                .signInCode()
+                .filter(known -> gateway.now().isBefore(known.expiresAt()))
                 .filter(known -> gateway.secretsFor(user.id()).stream()
                         .map(OneTimeCodes::new)
                         .anyMatch(codes -> codes.matches(code, user.studentId(), known.hash())))
                 .isPresent();
     }
 
-    boolean isResetCode(User user, String code) {
-        return resetCodes().isCode(user, code, gateway.now());
+    boolean isValidResetCode(User user, String code) {
+        return resetCodes().isValid(user, code, gateway.now());
     }
 
     ResetCodes resetCodes() {
@@ -447,7 +456,7 @@ public final class Accounts {
     /**
      * Sets a password. Users may set their own password, and staff may set anybody's.
      *
-     * @param proof as in {@link SeatCommand.SetPassword}
+     * @param proof as in {@link LibraryCommand.SetPassword}
      */
     CompletableFuture<Result<User>> setPassword(Call call, User user, String password, String proof) {
         Clock clock = gateway.node().clock();
@@ -455,15 +464,15 @@ public final class Accounts {
         String stored = gateway.has(Behaviour.CREDENTIAL_ORIGINS) ? proof : "";
         return checkStrength(password, user.studentId())
                 .thenCompose(result ->
-                        result.then(valid -> hashed(Passwords.Lane.FIRST, password, salt(call, user.id()))))
+                        result.then(valid -> hashPassword(Passwords.Lane.FIRST, password, salt(call, user.id()))))
                 .thenCompose(result -> result.then(hash -> gateway.change(
-                        call.within(deadline.left(clock)),
-                        new SeatCommand.SetPassword(user.id(), hash, stored),
+                        call.withTimeout(deadline.remaining(clock)),
+                        new LibraryCommand.SetPassword(user.id(), hash, stored),
                         User.class)))
                 .thenApply(result -> result.map(changed -> {
                     // A password that staff have set is announced by a notice.
                     if (call.actor().user().equals(user.id()) && !result.basis().replayed()) {
-                        passwordMails.announce(user, changed, proof);
+                        passwordMails.notifyOwner(user, changed, proof);
                     }
                     return changed;
                 }));
@@ -475,13 +484,13 @@ public final class Accounts {
      *
      * @param user empty for an unknown user; the check takes just as long
      */
-    CompletableFuture<Result<Boolean>> isSetBy(Call call, Optional<User> user, String password) {
+    CompletableFuture<Result<Boolean>> wasPasswordSetBy(Call call, Optional<User> user, String password) {
         if (call.requestId().isEmpty()) {
             return CompletableFuture.completedFuture(Result.ok(false));
         }
         Optional<byte[]> salt = salt(call, user.map(User::id).orElse(new UserId(0)));
         return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
-                .then(valid -> hashed(Passwords.Lane.ANYBODY, password, salt))
+                .then(valid -> hashPassword(Passwords.Lane.ANYBODY, password, salt))
                 .thenApply(result -> result.map(hash ->
                         user.filter(each -> each.passwordHash().equals(hash)).isPresent()));
     }
@@ -494,16 +503,17 @@ public final class Accounts {
                 : Result.failed(new Failure.Rejected(Refusal.REQUEST_ID_REUSED.rejected()));
     }
 
-    private CompletableFuture<Result<String>> hashed(Call call, Registration registration, Role role) {
+    private CompletableFuture<Result<String>> hashPassword(Call call, Registration registration, Role role) {
         var lane = role == Role.STAFF ? Passwords.Lane.FIRST : Passwords.Lane.ANYBODY;
-        return hashed(lane, registration.password(), salt(call, registration.studentId()));
+        return hashPassword(lane, registration.password(), salt(call, registration.studentId()));
     }
 
-    private CompletableFuture<Result<String>> hashed(Passwords.Lane lane, String password, Optional<byte[]> salt) {
+    private CompletableFuture<Result<String>> hashPassword(
+            Passwords.Lane lane, String password, Optional<byte[]> salt) {
         return passwords
                 .hash(lane, password, salt)
                 .map(hashing -> hashing.thenApply(Result::ok))
-                .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.PASSWORDS_WAIT)));
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.PASSWORD_QUEUE_FULL)));
     }
 
     private Optional<byte[]> salt(Call call, UserId user) {
@@ -517,6 +527,6 @@ public final class Accounts {
         }
         return gateway.machine()
                 .cluster()
-                .map(cluster -> Passwords.salt(cluster.tokenSecret(), owner, call.requestId()));
+                .map(cluster -> Passwords.deriveSalt(cluster.tokenSecret(), owner, call.requestId()));
     }
 }

@@ -1,13 +1,13 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.Profile;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,75 +23,75 @@ final class PasswordMails {
     /** How long the email about a first password waits for the pages to report their language after the sign-in. */
     static final Duration LANGUAGE_WAIT_MAX = Duration.ofMinutes(1);
 
-    private static final int POLL_SECONDS = 2;
+    private static final int POLL_INTERVAL_SECONDS = 2;
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
-    private static final String FIRST_PASSWORD = "password-set";
+    private static final String FIRST_PASSWORD_MAIL = "password-set";
 
     private final Gateway gateway;
-    private final OwnerMails mails;
+    private final AccountOwnerMailer mails;
     // Both are guarded by this.
-    private final List<User> waiting = new ArrayList<>();
+    private final List<User> pending = new ArrayList<>();
     private boolean isStopping;
 
-    PasswordMails(Gateway gateway, OwnerMails mails) {
+    PasswordMails(Gateway gateway, AccountOwnerMailer mails) {
         this.gateway = gateway;
         this.mails = mails;
     }
 
-    /** @param proof as in {@link SeatCommand.SetPassword} */
-    void announce(User before, User after, String proof) {
+    /** @param proof as in {@link LibraryCommand.SetPassword} */
+    void notifyOwner(User before, User after, String proof) {
         if (!hasNeverHadCredentials(before)) {
             mails.send(after, "password-changed");
-        } else if (!proof.equals(SeatCommand.SetPassword.BY_EMAIL)) {
-            announceFirst(after, gateway.node().clock().instant().plus(LANGUAGE_WAIT_MAX));
+        } else if (!proof.equals(LibraryCommand.SetPassword.BY_EMAIL)) {
+            notifyOfFirstPassword(after, gateway.node().clock().instant().plus(LANGUAGE_WAIT_MAX));
         }
     }
 
     /** Sends the emails that wait for a language, and lets no later one wait. */
-    synchronized void sendWaiting() {
+    synchronized void sendPending() {
         isStopping = true;
-        waiting.forEach(owner -> mails.send(owner, FIRST_PASSWORD));
-        waiting.clear();
+        pending.forEach(owner -> mails.send(owner, FIRST_PASSWORD_MAIL));
+        pending.clear();
     }
 
     private static boolean hasNeverHadCredentials(User user) {
         return user.passwordHash().isEmpty()
-                && user.standing().identities().isEmpty()
-                && user.standing().signedOut().isEmpty();
+                && user.details().identities().isEmpty()
+                && user.details().signedOutTime().isEmpty();
     }
 
-    private synchronized void announceFirst(User owner, Instant latest) {
-        Profile profile = owner.standing().profile();
-        boolean waits = !isStopping
+    private synchronized void notifyOfFirstPassword(User owner, Instant deadline) {
+        Profile profile = owner.details().profile();
+        boolean shouldWait = !isStopping
                 && profile.messageLanguage().isEmpty()
                 && !profile.get(ProfileField.EMAIL).isEmpty()
                 && gateway.has(Behaviour.FALLBACK_LANGUAGES)
-                && gateway.node().clock().instant().isBefore(latest);
-        if (waits) {
-            waiting.add(owner);
-            CompletableFuture.delayedExecutor(POLL_SECONDS, TimeUnit.SECONDS)
-                    .execute(() -> readLanguage(owner, latest));
+                && gateway.node().clock().instant().isBefore(deadline);
+        if (shouldWait) {
+            pending.add(owner);
+            CompletableFuture.delayedExecutor(POLL_INTERVAL_SECONDS, TimeUnit.SECONDS)
+                    .execute(() -> readLanguage(owner, deadline));
         } else {
-            mails.send(owner, FIRST_PASSWORD);
+            mails.send(owner, FIRST_PASSWORD_MAIL);
         }
     }
 
     // Takes only the language from the current account, because an intruder may have replaced the address by now.
-    private void readLanguage(User owner, Instant latest) {
+    private void readLanguage(User owner, Instant deadline) {
         gateway.read(Call.bySystem("", READ_TIMEOUT), state -> state.user(owner.id()))
-                .whenComplete((result, error) -> resume(owner, result, latest));
+                .whenComplete((result, error) -> resume(owner, result, deadline));
     }
 
-    private synchronized void resume(User owner, Result<Optional<User>> result, Instant latest) {
-        if (!waiting.remove(owner)) {
+    private synchronized void resume(User owner, Result<Optional<User>> result, Instant deadline) {
+        if (!pending.remove(owner)) {
             return;
         }
         if (result instanceof Result.Ok<Optional<User>> read && read.value().isPresent()) {
-            String tag = read.value().get().standing().profile().messageLanguage();
-            Profile profile = owner.standing().profile().withPageLanguage(tag);
-            announceFirst(owner.with(owner.standing().with(profile)), latest);
+            String tag = read.value().get().details().profile().messageLanguage();
+            Profile profile = owner.details().profile().withPageLanguage(tag);
+            notifyOfFirstPassword(owner.with(owner.details().with(profile)), deadline);
         } else {
-            mails.send(owner, FIRST_PASSWORD);
+            mails.send(owner, FIRST_PASSWORD_MAIL);
         }
     }
 }

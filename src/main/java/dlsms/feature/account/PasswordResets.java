@@ -1,9 +1,9 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.TextRule;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.TextRule;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Emails a code to users who have forgotten their password. {@link LogIns#redeem} accepts it. Thread-safe. */
+/** Emails a code to users who have forgotten their password. {@link SignInFlow#redeem} accepts it. Thread-safe. */
 public final class PasswordResets {
 
     private static final Logger LOG = LoggerFactory.getLogger(PasswordResets.class);
@@ -33,43 +33,43 @@ public final class PasswordResets {
     }
 
     /** Returns why resets are unavailable, if they are. They need level 3, because older nodes reject the codes. */
-    Optional<Failure> unavailable() {
-        PasswordUse passwords = access.logIns().signInMethods().passwords();
-        if (passwords == PasswordUse.NOBODY || passwords == PasswordUse.STAFF) {
+    Optional<Failure> checkAvailable() {
+        PasswordSignInScope passwords = access.logIns().signInMethods().passwords();
+        if (passwords == PasswordSignInScope.NOBODY || passwords == PasswordSignInScope.STAFF) {
             return Optional.of(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
         }
         return sender.isEmpty()
                 ? Optional.of(new Failure.SwitchedOff(Failure.Feature.MAIL))
-                : gateway.tooNew(Behaviour.PASSWORD_RESETS);
+                : gateway.checkLevel(Behaviour.PASSWORD_RESETS);
     }
 
     /** Sends a code if the account can have one. The result doesn't depend on the account or wait for the email. */
-    CompletableFuture<Result<Inputs.Success>> request(Call call, CallOrigin from, String studentId) {
+    CompletableFuture<Result<Inputs.Success>> request(Call call, CallOrigin origin, String studentId) {
         return Inputs.check(
                         Inputs.required(studentId.contains("@") ? TextRule.EMAIL : TextRule.STUDENT_ID, studentId),
-                        unavailable())
-                .flatMap(valid -> Inputs.check(rateLimited(studentId, from)))
-                .then(allowed -> access.accounts().byIdOrEmail(call, studentId))
+                        checkAvailable())
+                .flatMap(valid -> Inputs.check(checkRateLimit(studentId, origin)))
+                .then(allowed -> access.accounts().findByIdOrEmail(call, studentId))
                 .thenApply(result -> result.map(user -> {
-                    send(user, from);
+                    send(user, origin);
                     return new Inputs.Success();
                 }));
     }
 
-    private Optional<Failure> rateLimited(String studentId, CallOrigin from) {
+    private Optional<Failure> checkRateLimit(String studentId, CallOrigin origin) {
         return access.attempts()
-                .requestReset(studentId, from.address())
-                .map(refused -> new Failure.Busy(refused.limit().text(), refused.retryMillis()));
+                .requestReset(studentId, origin.address())
+                .map(refused -> new Failure.Busy(refused.limit().apiName(), refused.retryMillis()));
     }
 
-    private void send(Optional<User> user, CallOrigin from) {
+    private void send(Optional<User> user, CallOrigin origin) {
         Optional<User> recipient = user.filter(access.logIns()::mayResetByEmail);
         LOG.info(
                 "event=password-reset-requested user={} eligible={} {}",
                 user.map(User::number).orElse(0),
                 recipient.isPresent(),
-                from);
+                origin);
         recipient.ifPresent(each ->
-                sender.orElseThrow().accept(each, access.accounts().resetCodes().code(each, gateway.now())));
+                sender.orElseThrow().accept(each, access.accounts().resetCodes().create(each, gateway.now())));
     }
 }

@@ -1,20 +1,20 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SecondFactor;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.CredentialCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Rights;
+import dlsms.core.model.Actor;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SecondFactor;
+import dlsms.core.model.User;
+import dlsms.core.model.command.CredentialCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Rights;
 import dlsms.integration.auth.Authenticators;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 /** Sets up, checks and removes the authenticator apps of accounts with a local password. Thread-safe. */
 public final class SecondFactors {
 
-    private static final String MAIL = "second-factor-changed";
+    private static final String CHANGED_MAIL = "second-factor-changed";
 
     /** Limits the size of the QR code. */
     private static final int LIBRARY_NAME_CHARS_MAX = 40;
@@ -31,13 +31,13 @@ public final class SecondFactors {
     private static final int SETUP_ID_CHARS_MAX = 100;
 
     private final Gateway gateway;
-    private final Authenticators apps;
-    private final OwnerMails mails;
+    private final Authenticators authenticators;
+    private final AccountOwnerMailer mails;
     private final boolean isRequiredOfStaff;
 
-    SecondFactors(Gateway gateway, OwnerMails mails, boolean isRequiredOfStaff) {
+    SecondFactors(Gateway gateway, AccountOwnerMailer mails, boolean isRequiredOfStaff) {
         this.gateway = gateway;
-        this.apps = new Authenticators(gateway::secretsFor);
+        this.authenticators = new Authenticators(gateway::secretsFor);
         this.mails = mails;
         this.isRequiredOfStaff = isRequiredOfStaff;
     }
@@ -47,9 +47,9 @@ public final class SecondFactors {
      *
      * @param setupId the seed of an app to add, or empty
      */
-    public record Entered(String code, String setupId) {
+    public record Input(String code, String setupId) {
 
-        public static final Entered NOTHING = new Entered("", "");
+        public static final Input NONE = new Input("", "");
 
         @Override
         public String toString() {
@@ -60,9 +60,9 @@ public final class SecondFactors {
     /** Creates a secret for a user whose password was checked. */
     CompletableFuture<Result<Authenticators.Setup>> begin(Call call, User user) {
         return Inputs.check(
-                        gateway.tooNew(Behaviour.SECOND_FACTORS),
-                        refusedIf(user.passwordHash().isEmpty(), Refusal.NO_LOCAL_PASSWORD),
-                        refusedIf(user.security().secondFactor().isPresent(), Refusal.SECOND_FACTOR_EXISTS))
+                        gateway.checkLevel(Behaviour.SECOND_FACTORS),
+                        refuseIf(user.passwordHash().isEmpty(), Refusal.NO_LOCAL_PASSWORD),
+                        refuseIf(user.security().secondFactor().isPresent(), Refusal.SECOND_FACTOR_EXISTS))
                 .then(valid -> gateway.read(
                         call,
                         state -> state.places()
@@ -70,80 +70,81 @@ public final class SecondFactors {
                                 .get(Scope.ALL)
                                 .map(PlaceDetails::name)
                                 .orElse("")))
-                .thenApply(result -> result.map(name ->
-                        apps.create(user, name.isEmpty() || name.length() > LIBRARY_NAME_CHARS_MAX ? "DL-SMS" : name)));
+                .thenApply(result -> result.map(name -> authenticators.create(
+                        user, name.isEmpty() || name.length() > LIBRARY_NAME_CHARS_MAX ? "DL-SMS" : name)));
     }
 
     /** Checks or adds the second factor of a user whose password was checked. Returns the account as it is then. */
-    CompletableFuture<Result<User>> check(Call call, User user, Entered entered) {
-        boolean isAdded = user.security().secondFactor().map(SecondFactor::seed).equals(Optional.of(entered.setupId()));
-        if (!entered.setupId().isEmpty() && !isAdded) {
-            return add(call, user, entered);
+    CompletableFuture<Result<User>> check(Call call, User user, Input input) {
+        boolean isAdded = user.security().secondFactor().map(SecondFactor::seed).equals(Optional.of(input.setupId()));
+        if (!input.setupId().isEmpty() && !isAdded) {
+            return add(call, user, input);
         }
         return user.security()
                 .secondFactor()
-                .map(factor -> use(call, user, factor, entered.code()))
+                .map(factor -> verifyCode(call, user, factor, input.code()))
                 .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(user)));
     }
 
     /** Refuses staff without a second factor in a strict installation. */
-    Result<User> required(User user) {
+    Result<User> checkRequired(User user) {
         boolean isMissing = isRequiredOfStaff
                 && user.isPrivileged()
                 && user.security().secondFactor().isEmpty()
                 && gateway.has(Behaviour.SECOND_FACTORS);
-        return Inputs.check(refusedIf(isMissing, Refusal.SECOND_FACTOR_MISSING)).map(valid -> user);
+        return Inputs.check(refuseIf(isMissing, Refusal.SECOND_FACTOR_MISSING)).map(valid -> user);
     }
 
-    private CompletableFuture<Result<User>> add(Call call, User user, Entered entered) {
-        long step = entered.setupId().length() > SETUP_ID_CHARS_MAX
+    private CompletableFuture<Result<User>> add(Call call, User user, Input input) {
+        long step = input.setupId().length() > SETUP_ID_CHARS_MAX
                 ? 0
-                : apps.step(user.id(), entered.setupId(), entered.code(), gateway.now());
-        return Inputs.check(refusedIf(step == 0, Refusal.SECOND_FACTOR_WRONG))
+                : authenticators.matchingStep(user.id(), input.setupId(), input.code(), gateway.now());
+        return Inputs.check(refuseIf(step == 0, Refusal.SECOND_FACTOR_WRONG))
                 .then(valid -> gateway.change(
-                        attempt(call, user),
-                        new CredentialCommand.AddSecondFactor(user.id(), entered.setupId(), step),
+                        attemptCall(call, user),
+                        new CredentialCommand.AddSecondFactor(user.id(), input.setupId(), step),
                         User.class))
-                .thenApply(this::mailed);
+                .thenApply(this::notifyOwner);
     }
 
     /** Every code goes through the log, so that no answer reveals a right one without a wrong one being counted. */
-    private CompletableFuture<Result<User>> use(Call call, User user, SecondFactor factor, String code) {
+    private CompletableFuture<Result<User>> verifyCode(Call call, User user, SecondFactor factor, String code) {
         if (code.isBlank()) {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.Rejected(Refusal.SECOND_FACTOR_NEEDED.rejected())));
         }
-        long step = apps.step(user.id(), factor.seed(), code, gateway.now());
+        long step = authenticators.matchingStep(user.id(), factor.seed(), code, gateway.now());
         return gateway.change(
-                        attempt(call, user),
+                        attemptCall(call, user),
                         new CredentialCommand.UseSecondFactor(user.id(), factor.seed(), step),
                         User.class)
                 .thenApply(result -> result.map(changed -> user)); // a newer password must end the session
     }
 
     /** Ignores the request id, because a retry would accept a code again, and guesses with one id would count once. */
-    private static Call attempt(Call call, User user) {
-        return call.by(Actor.of(user).with(Rights.NONE)).as(UUID.randomUUID().toString());
+    private static Call attemptCall(Call call, User user) {
+        return call.withActor(Actor.of(user).with(Rights.NONE))
+                .withRequestId(UUID.randomUUID().toString());
     }
 
     /** Removes a second factor. Its owner needs a current code. */
     CompletableFuture<Result<User>> remove(Call call, User user, String code) {
         return (call.actor().user().equals(user.id())
-                        ? check(call, user, new Entered(code, ""))
+                        ? check(call, user, new Input(code, ""))
                         : CompletableFuture.completedFuture(Result.ok(user)))
                 .thenCompose(result -> result.then(checked ->
                         gateway.change(call, new CredentialCommand.RemoveSecondFactor(user.id()), User.class)))
-                .thenApply(result -> user.security().secondFactor().isPresent() ? mailed(result) : result);
+                .thenApply(result -> user.security().secondFactor().isPresent() ? notifyOwner(result) : result);
     }
 
-    private Result<User> mailed(Result<User> changed) {
+    private Result<User> notifyOwner(Result<User> changed) {
         if (changed instanceof Result.Ok<User>(User user, Result.Basis basis) && !basis.replayed()) {
-            mails.send(user, MAIL);
+            mails.send(user, CHANGED_MAIL);
         }
         return changed;
     }
 
-    private static Optional<Failure> refusedIf(boolean isRefused, Refusal why) {
+    private static Optional<Failure> refuseIf(boolean isRefused, Refusal why) {
         return isRefused ? Optional.of(new Failure.Rejected(why.rejected())) : Optional.empty();
     }
 }

@@ -1,11 +1,11 @@
 package dlsms.feature.account;
 
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.TermsOfUse;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.User;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -28,15 +28,15 @@ public final class Terms {
     }
 
     CompletableFuture<Result<TermsOfUse>> get(Call call) {
-        return gateway.read(call, SeatState::terms);
+        return gateway.read(call, LibraryState::terms);
     }
 
     /** @param translations the text by language tag, as in {@link PrivacyCommand.SetTerms} */
     CompletableFuture<Result<TermsOfUse>> set(
             Call call, String text, String url, boolean correction, Map<String, String> translations) {
         var translated = new TreeMap<String, String>();
-        translations.forEach((tag, each) -> translated.put(tag, clean(each)));
-        var command = new PrivacyCommand.SetTerms(clean(text), url.strip(), correction, translated);
+        translations.forEach((tag, each) -> translated.put(tag, normalize(each)));
+        var command = new PrivacyCommand.SetTerms(normalize(text), url.strip(), correction, translated);
         return Inputs.check(
                         validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
                         validate(LibraryDetail.TERMS_URL, "url", command.url()),
@@ -45,18 +45,19 @@ public final class Terms {
                 .thenApply(result -> result.map(TermsOfUse::of));
     }
 
-    private static String clean(String text) {
+    private static String normalize(String text) {
         return text.replace("\r\n", "\n").strip();
     }
 
     private Optional<Failure> validateTranslations(PrivacyCommand.SetTerms command) {
         String stored = TermsOfUse.stored(command.translations());
         if (command.text().isEmpty() && !stored.isEmpty()) {
-            return Optional.of(Inputs.bad("text", "text is needed for readers whose language has no translation"));
+            return Optional.of(Inputs.invalid("text", "text is needed for readers whose language has no translation"));
         }
         return command.translations().entrySet().stream()
                 .flatMap(each -> Inputs.languageKey("translations", each.getKey())
-                        .or(() -> each.getValue().isEmpty() ? Optional.empty() : validateShown(each.getKey()))
+                        .or(() ->
+                                each.getValue().isEmpty() ? Optional.empty() : validateLanguageAvailable(each.getKey()))
                         .or(() -> validate(LibraryDetail.TERMS_TEXT, "translations." + each.getKey(), each.getValue()))
                         .stream())
                 .findFirst()
@@ -64,24 +65,24 @@ public final class Terms {
     }
 
     /** Pages show the translation for their own language or its base language, so nobody would see any other. */
-    private Optional<Failure> validateShown(String tag) {
+    private Optional<Failure> validateLanguageAvailable(String tag) {
         Set<String> available = gateway.translations().names().keySet();
         return available.stream().anyMatch(each -> (each + "-").startsWith(tag + "-"))
                 ? Optional.empty()
-                : Optional.of(Inputs.bad(
+                : Optional.of(Inputs.invalid(
                         "translations",
                         "the pages have no language " + tag + ": use one of " + String.join(", ", available)));
     }
 
     private static Optional<Failure> validate(LibraryDetail detail, String field, String value) {
         return detail.problem(value)
-                .map(problem ->
-                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem.replace(detail.field(), field)));
+                .map(problem -> Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE, field, problem.replace(detail.field(), field)));
     }
 
     CompletableFuture<Result<User>> accept(Call call, int version, String language) {
         var command = new PrivacyCommand.AcceptTerms(
-                version, LanguageTags.standard(language).orElse(""));
+                version, LanguageTags.normalize(language).orElse(""));
         return Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.language("language", language))
                 .then(valid -> gateway.change(call, command, User.class));
     }

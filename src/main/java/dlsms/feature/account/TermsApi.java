@@ -44,7 +44,7 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
                 AccountApi::user);
     }
 
-    private static TermsOfUse message(dlsms.core.seat.TermsOfUse terms) {
+    private static TermsOfUse message(dlsms.core.model.TermsOfUse terms) {
         return TermsOfUse.newBuilder()
                 .setVersion(terms.isRequired() ? terms.version() : 0)
                 .setText(terms.text())

@@ -1,12 +1,12 @@
 package dlsms.feature.audit;
 
 import com.google.protobuf.Timestamp;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
-import dlsms.integration.projection.AuditQuery.LogPosition;
+import dlsms.integration.projection.AuditQuery.RowPosition;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 /** Implements the gRPC service dlsms.v1.AuditService. */
 public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
 
-    private static final int PAGE_DEFAULT = 100;
-    private static final int PAGE_MAX = 1_000;
+    private static final int PAGE_SIZE_DEFAULT = 100;
+    private static final int PAGE_SIZE_MAX = 1_000;
 
     /** The default search period. It is short because PostgreSQL takes a long time to search years of entries. */
     private static final Duration PERIOD_DEFAULT = Duration.ofDays(7);
@@ -50,11 +50,12 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     public void listAuditEntries(ListAuditEntriesRequest request, StreamObserver<ListAuditEntriesResponse> to) {
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
-                        .then(page -> user(request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
+                        .then(page -> resolveUser(
+                                        request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
                                 .thenCompose(result -> result.then(user -> query(request, page, user)
                                         .then(query -> log.search(incoming.read(), query))
-                                        .thenApply(found -> found.map(entries -> answer(page, entries)))))),
+                                        .thenApply(found -> found.map(entries -> toResponse(page, entries)))))),
                 response -> response);
     }
 
@@ -62,16 +63,16 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     public void listSeatStays(ListSeatStaysRequest request, StreamObserver<ListSeatStaysResponse> to) {
         Replies.send(
                 to,
-                incoming -> Convert.ordered(request.getStartTime(), request.getEndTime())
-                        .then(period -> stays.of(incoming.read(), new SeatId(request.getSeatId()), period)),
-                AuditMessages::stays);
+                incoming -> Convert.orderedSlot(request.getStartTime(), request.getEndTime())
+                        .then(period -> stays.list(incoming.read(), new SeatId(request.getSeatId()), period)),
+                AuditProtos::stays);
     }
 
     private interface Resolver {
         CompletableFuture<Result<UserId>> resolve(String reference);
     }
 
-    private static CompletableFuture<Result<Optional<Integer>>> user(String reference, Resolver resolver) {
+    private static CompletableFuture<Result<Optional<Integer>>> resolveUser(String reference, Resolver resolver) {
         return reference.isEmpty()
                 ? CompletableFuture.completedFuture(Result.ok(Optional.empty()))
                 : resolver.resolve(reference)
@@ -81,13 +82,13 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     /** Builds a query for one row more than the page size. The extra row shows whether there is a next page. */
     private Result<AuditQuery> query(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
         List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
-        Optional<LogPosition> before = LogPosition.parse(page.after());
+        Optional<RowPosition> before = RowPosition.parse(page.after());
         Optional<Integer> seat = Optional.of(request.getSeatId()).filter(id -> id != 0);
         if (before.isEmpty() && !page.after().isEmpty()) {
             return Page.badToken();
         }
-        return moment("end_time", request.hasEndTime(), request.getEndTime(), now.get())
-                .flatMap(until -> moment(
+        return timeOrDefault("end_time", request.hasEndTime(), request.getEndTime(), now.get())
+                .flatMap(until -> timeOrDefault(
                                 "start_time",
                                 request.hasStartTime(),
                                 request.getStartTime(),
@@ -95,14 +96,14 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
                         .map(from -> new AuditQuery(from, until, user, seat, words, before, page.size() + 1)));
     }
 
-    private static Result<Instant> moment(String field, boolean isGiven, Timestamp time, Instant fallback) {
+    private static Result<Instant> timeOrDefault(String field, boolean isGiven, Timestamp time, Instant fallback) {
         return isGiven ? Convert.instant(field, time) : Result.ok(fallback);
     }
 
-    private static ListAuditEntriesResponse answer(Page page, AuditLog.Found found) {
-        var response =
-                ListAuditEntriesResponse.newBuilder().setNextPageToken(page.next(found.entries(), AuditEntry::place));
-        page.of(found.entries()).forEach(entry -> response.addEntries(AuditMessages.entry(entry, found)));
+    private static ListAuditEntriesResponse toResponse(Page page, AuditLog.SearchResult found) {
+        var response = ListAuditEntriesResponse.newBuilder()
+                .setNextPageToken(page.nextToken(found.entries(), AuditEntry::position));
+        page.of(found.entries()).forEach(entry -> response.addEntries(AuditProtos.entry(entry, found)));
         found.keptSince().map(Convert::timestamp).ifPresent(response::setKeptSince);
         return response.build();
     }

@@ -1,18 +1,18 @@
 package dlsms.feature.audit;
 
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.cluster.Projections;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.OutboxSearch;
-import dlsms.integration.projection.PersonalAudit;
+import dlsms.integration.projection.PersonalAuditRow;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -48,7 +48,7 @@ public final class AuditLog {
      *
      * @param keptSince the start of the retained history, if older events were dropped
      */
-    public record Found(
+    public record SearchResult(
             List<AuditEntry> entries,
             Map<Integer, User> users,
             Map<Integer, Seat> seats,
@@ -56,19 +56,20 @@ public final class AuditLog {
             Map<Integer, Allocation> allocations,
             Optional<Instant> keptSince) {
 
-        static final Found NOTHING = new Found(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
+        static final SearchResult EMPTY =
+                new SearchResult(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     /** Searches the audit log. Names come from this node's local state, so the search works without a majority. */
-    public CompletableFuture<Result<Found>> search(Call call, AuditQuery query) {
-        Call here = call.here(0);
-        return gateway.read(here, this::erased)
-                .thenCompose(result -> result.then(erased -> entries(query, erased)))
-                .thenCompose(result -> result.then(entries -> named(here, entries)));
+    public CompletableFuture<Result<SearchResult>> search(Call call, AuditQuery query) {
+        Call localCall = call.withLocalRead(0);
+        return gateway.read(localCall, this::erasedUsers)
+                .thenCompose(result -> result.then(erased -> findEntries(query, erased)))
+                .thenCompose(result -> result.then(entries -> resolveNames(localCall, entries)));
     }
 
     /** Returns a predicate that matches erased accounts, most of which are no longer in the user table. */
-    private Predicate<Integer> erased(SeatState state) {
+    private Predicate<Integer> erasedUsers(LibraryState state) {
         Set<Integer> inTable =
                 state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
         return number ->
@@ -76,66 +77,66 @@ public final class AuditLog {
     }
 
     /** @param isInPostgres true if the rows come from PostgreSQL, false if they come from the node's outbox */
-    public record PersonalRows(boolean isInPostgres, PersonalAudit.Rows found) {}
+    public record PersonalRows(boolean isInPostgres, PersonalAuditRow.Rows rows) {}
 
     /**
      * Returns the audit rows about a person. If PostgreSQL is unavailable, returns no rows instead of failing, so that
      * the person still gets the rest of their data.
      */
-    public CompletableFuture<PersonalRows> of(UserId user, int entriesMax, int rowsMax) {
+    public CompletableFuture<PersonalRows> rowsAbout(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
-            return gateway.runAsync(
-                    () -> new PersonalRows(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
+            return gateway.runAsync(() ->
+                    new PersonalRows(false, outbox.findByUser(user, gateway.appliedIndex(), entriesMax, rowsMax)));
         }
         return projections
                 .auditOf(user, rowsMax)
                 .thenApply(result -> new PersonalRows(
                         true,
-                        result instanceof Result.Ok<PersonalAudit.Rows> ok
+                        result instanceof Result.Ok<PersonalAuditRow.Rows> ok
                                 ? ok.value()
-                                : new PersonalAudit.Rows(List.of(), false)));
+                                : new PersonalAuditRow.Rows(List.of(), false)));
     }
 
-    private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Predicate<Integer> erased) {
+    private CompletableFuture<Result<List<AuditEntry>>> findEntries(AuditQuery query, Predicate<Integer> erased) {
         if (!projections.hasDatabase()) {
             return gateway.runAsync(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
         }
         // Hide erased people here, because PostgreSQL may not have received the erasure yet.
         return projections
                 .audit(query)
-                .thenApply(result -> result.map(
-                        rows -> rows.stream().map(row -> row.without(erased)).toList()));
+                .thenApply(result -> result.map(rows ->
+                        rows.stream().map(row -> row.withoutErasedUsers(erased)).toList()));
     }
 
     /**
      * The records that audit entries refer to. Collected in advance to keep JSON parsing off the main loop's thread.
      */
-    private record Mentioned(
+    private record References(
             List<UserId> users,
             List<SeatId> seats,
             List<Integer> loanPlaces,
             List<Integer> allocations,
             Optional<Instant> keptSince) {}
 
-    private CompletableFuture<Result<Found>> named(Call call, List<AuditEntry> entries) {
-        return gateway.runAsync(() -> mentioned(entries))
-                .thenCompose(mentioned -> gateway.read(
+    private CompletableFuture<Result<SearchResult>> resolveNames(Call call, List<AuditEntry> entries) {
+        return gateway.runAsync(() -> collectReferences(entries))
+                .thenCompose(references -> gateway.read(
                         call,
-                        state -> new Found(
+                        state -> new SearchResult(
                                 entries,
-                                byNumber(mentioned.users().stream()
-                                        .map(id -> Optional.of(state.accounts().orErased(id)))),
-                                byNumber(mentioned.seats().stream().map(state::seat)),
-                                byNumber(mentioned.loanPlaces().stream().map(state.loans()::place)),
-                                byNumber(mentioned.allocations().stream().map(state.loans()::allocation)),
-                                mentioned.keptSince())));
+                                byNumber(references.users().stream()
+                                        .map(id -> Optional.of(state.accounts().getOrPlaceholder(id)))),
+                                byNumber(references.seats().stream().map(state::seat)),
+                                byNumber(references.loanPlaces().stream().map(state.loans()::place)),
+                                byNumber(references.allocations().stream().map(state.loans()::allocation)),
+                                references.keptSince())));
     }
 
-    private Mentioned mentioned(List<AuditEntry> entries) {
-        Stream<Integer> users = entries.stream().flatMap(entry -> entry.person().stream());
+    private References collectReferences(List<AuditEntry> entries) {
+        Stream<Integer> users = entries.stream().flatMap(entry -> entry.affectedUser().stream());
         Stream<Integer> seats =
                 entries.stream().flatMap(entry -> Stream.concat(entry.seat().stream(), entry.previousSeat().stream()));
-        return new Mentioned(
+        return new References(
                 users.distinct().map(UserId::new).toList(),
                 seats.distinct().map(SeatId::new).toList(),
                 entries.stream()
@@ -146,7 +147,7 @@ public final class AuditLog {
                         .flatMap(entry -> entry.allocation().stream())
                         .distinct()
                         .toList(),
-                projections.hasDatabase() ? Optional.empty() : outbox.keptSince());
+                projections.hasDatabase() ? Optional.empty() : outbox.oldestRetainedTime());
     }
 
     private static <R extends StateRecord> Map<Integer, R> byNumber(Stream<Optional<R>> records) {

@@ -1,10 +1,10 @@
 package dlsms.feature.audit;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.feature.reservations.Reservations;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
@@ -68,8 +68,8 @@ public final class SeatStays {
      */
     public record Stays(List<Stay> stays, boolean isIncomplete) {}
 
-    public CompletableFuture<Result<Stays>> of(Call call, SeatId seat, Slot period) {
-        return visitors.of(call, seat, period)
+    public CompletableFuture<Result<Stays>> list(Call call, SeatId seat, Slot period) {
+        return visitors.find(call, seat, period)
                 .thenCompose(result -> result.then(found -> history(call, seat, found.reservations())
                         .thenApply(history -> result.map(same ->
                                 new Stays(stays(found.reservations(), history, period), found.isIncomplete())))));
@@ -79,9 +79,9 @@ public final class SeatStays {
      * Returns the seat's audit entries. If PostgreSQL fails, the result is empty; reservations still show who was
      * there.
      */
-    private CompletableFuture<AuditLog.Found> history(Call call, SeatId seat, List<Reservations.Detail> all) {
+    private CompletableFuture<AuditLog.SearchResult> history(Call call, SeatId seat, List<Reservations.Detail> all) {
         if (all.isEmpty()) {
-            return CompletableFuture.completedFuture(AuditLog.Found.NOTHING);
+            return CompletableFuture.completedFuture(AuditLog.SearchResult.EMPTY);
         }
         Instant last = Collections.max(
                 all.stream().map(each -> each.reservation().slot().end()).toList());
@@ -94,21 +94,22 @@ public final class SeatStays {
                 Optional.empty(),
                 EVENTS_MAX);
         return log.search(call, query)
-                .thenApply(
-                        result -> result instanceof Result.Ok<AuditLog.Found> ok ? ok.value() : AuditLog.Found.NOTHING);
+                .thenApply(result -> result instanceof Result.Ok<AuditLog.SearchResult> ok
+                        ? ok.value()
+                        : AuditLog.SearchResult.EMPTY);
     }
 
     private static Instant arrival(Reservations.Detail detail) {
         return detail.reservation().checkedIn().orElseThrow();
     }
 
-    private static List<Stay> stays(List<Reservations.Detail> all, AuditLog.Found history, Slot period) {
+    private static List<Stay> stays(List<Reservations.Detail> all, AuditLog.SearchResult history, Slot period) {
         Map<Integer, List<AuditEntry>> byRecord = history.entries().reversed().stream()
-                .collect(Collectors.groupingBy(entry -> entry.record().orElse(0)));
+                .collect(Collectors.groupingBy(entry -> entry.recordId().orElse(0)));
         var stays = new ArrayList<Stay>();
-        for (int at = 0; at < all.size(); at++) {
-            Reservations.Detail detail = all.get(at);
-            Instant next = at + 1 < all.size() ? arrival(all.get(at + 1)) : Instant.MAX;
+        for (int index = 0; index < all.size(); index++) {
+            Reservations.Detail detail = all.get(index);
+            Instant next = index + 1 < all.size() ? arrival(all.get(index + 1)) : Instant.MAX;
             stays.add(stay(detail, byRecord.getOrDefault(detail.reservation().number(), List.of()), history, next));
         }
         return stays.stream()
@@ -121,13 +122,13 @@ public final class SeatStays {
      * @param next when the next person arrived
      */
     private static Stay stay(
-            Reservations.Detail detail, List<AuditEntry> events, AuditLog.Found history, Instant next) {
+            Reservations.Detail detail, List<AuditEntry> events, AuditLog.SearchResult history, Instant next) {
         Reservation reservation = detail.reservation();
         Optional<AuditEntry> last = events.stream()
                 .filter(entry -> entry.before().isPresent() && ENDINGS.containsKey(entry.event()))
                 .findFirst();
         Ending ending = last.map(entry -> ENDINGS.get(entry.event())).orElseGet(() -> ending(reservation.status()));
-        Instant latest = last.map(AuditEntry::at).orElse(ending == Ending.UNKNOWN ? next : Instant.MAX);
+        Instant latest = last.map(AuditEntry::time).orElse(ending == Ending.UNKNOWN ? next : Instant.MAX);
         Instant end = Collections.min(List.of(latest, reservation.slot().end()));
         return new Stay(
                 detail,
@@ -155,16 +156,16 @@ public final class SeatStays {
 
     private static List<Slot> breaks(List<AuditEntry> events, Instant end) {
         var breaks = new ArrayList<Slot>();
-        Optional<Instant> left = Optional.empty();
+        Optional<Instant> breakStart = Optional.empty();
         for (AuditEntry entry : events) {
             if (entry.event().equals(Cause.WENT_AWAY.label())) {
-                left = Optional.of(entry.at());
+                breakStart = Optional.of(entry.time());
             } else if (entry.event().equals(Cause.CAME_BACK.label())) {
-                left.ifPresent(start -> breaks.add(new Slot(start, entry.at())));
-                left = Optional.empty();
+                breakStart.ifPresent(start -> breaks.add(new Slot(start, entry.time())));
+                breakStart = Optional.empty();
             }
         }
-        left.ifPresent(start -> breaks.add(new Slot(start, end)));
+        breakStart.ifPresent(start -> breaks.add(new Slot(start, end)));
         return breaks;
     }
 }

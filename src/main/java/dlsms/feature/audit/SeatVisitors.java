@@ -1,11 +1,11 @@
 package dlsms.feature.audit;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.feature.reservations.ReservationList;
 import dlsms.feature.reservations.Reservations;
 import dlsms.service.Call;
@@ -43,60 +43,61 @@ public final class SeatVisitors {
      */
     public record Visitors(List<Reservations.Detail> reservations, boolean isIncomplete) {}
 
-    /** @param newest the number of the library's newest reservation */
-    private record SeatData(SeatSchedule schedule, int newest) {}
+    /** @param lastReservationId the number of the library's newest reservation */
+    private record SeatData(SeatSchedule schedule, int lastReservationId) {}
 
-    private record Search(List<Reservation> found, boolean isIncomplete) {}
+    private record SearchResult(List<Reservation> found, boolean isIncomplete) {}
 
-    public CompletableFuture<Result<Visitors>> of(Call call, SeatId seat, Slot period) {
-        return Inputs.check(tooLong(period))
+    public CompletableFuture<Result<Visitors>> find(Call call, SeatId seat, Slot period) {
+        return Inputs.check(validatePeriod(period))
                 .then(valid -> gateway.readSeat(
                         call,
                         seat,
                         (state, schedule) ->
                                 new SeatData(schedule, state.lastIds().reservation())))
-                .thenCompose(result -> result.then(known -> gateway.runAsync(() -> search(known, period))
-                        .thenCompose(
-                                search -> gateway.read(call.here(result.index()), state -> visitors(state, search)))));
+                .thenCompose(result -> result.then(seatData -> gateway.runAsync(() -> search(seatData, period))
+                        .thenCompose(search ->
+                                gateway.read(call.withLocalRead(result.index()), state -> visitors(state, search)))));
     }
 
-    private static Optional<Failure> tooLong(Slot period) {
+    private static Optional<Failure> validatePeriod(Slot period) {
         String text = "end_time must be at most " + PERIOD_MAX.toDays() + " days after start_time";
         return period.length().compareTo(PERIOD_MAX) > 0
-                ? Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "end_time", text))
+                ? Optional.of(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "end_time", text))
                 : Optional.empty();
     }
 
-    private Search search(SeatData known, Slot period) {
+    private SearchResult search(SeatData seatData, Slot period) {
         var found = new TreeMap<ReservationId, Reservation>();
         Consumer<Reservation> add = each -> {
-            if (each.seat().equals(known.schedule().seat().id()) && mayHaveSat(each, period)) {
+            if (each.seat().equals(seatData.schedule().seat().id()) && mayHaveOccupied(each, period)) {
                 found.put(each.id(), each);
             }
         };
-        known.schedule().after(period.start(), Integer.MAX_VALUE).forEach(add);
-        var piecesCreated = new ArrayList<Instant>();
+        seatData.schedule().endingAfter(period.start(), Integer.MAX_VALUE).forEach(add);
+        var oldestPerBatch = new ArrayList<Instant>();
         var searched = new AtomicLong();
         // Don't stop at the first old reservation: imported reservations are old but have high numbers.
-        PastReservations.show(gateway.machine(), known.newest(), ReservationList.PAST_SEARCHED_MAX, past -> {
-            past.forEach(add);
-            searched.addAndGet(past.size());
-            past.stream()
-                    .map(Reservation::created)
-                    .min(Comparator.naturalOrder())
-                    .ifPresent(piecesCreated::add);
-            return false;
-        });
-        boolean isTooOld = searched.get() >= ReservationList.PAST_SEARCHED_MAX
-                && piecesCreated.getLast().isAfter(period.start());
-        List<Reservation> inOrder = found.values().stream()
+        PastReservations.scan(
+                gateway.machine(), seatData.lastReservationId(), ReservationList.HISTORY_SEARCH_MAX, past -> {
+                    past.forEach(add);
+                    searched.addAndGet(past.size());
+                    past.stream()
+                            .map(Reservation::created)
+                            .min(Comparator.naturalOrder())
+                            .ifPresent(oldestPerBatch::add);
+                    return false;
+                });
+        boolean isTooOld = searched.get() >= ReservationList.HISTORY_SEARCH_MAX
+                && oldestPerBatch.getLast().isAfter(period.start());
+        List<Reservation> sorted = found.values().stream()
                 .sorted(Comparator.comparing(each -> each.checkedIn().orElseThrow()))
                 .limit(VISITORS_MAX)
                 .toList();
-        return new Search(inOrder, isTooOld || found.size() > VISITORS_MAX);
+        return new SearchResult(sorted, isTooOld || found.size() > VISITORS_MAX);
     }
 
-    private static boolean mayHaveSat(Reservation reservation, Slot period) {
+    private static boolean mayHaveOccupied(Reservation reservation, Slot period) {
         return reservation
                         .checkedIn()
                         .filter(arrival -> arrival.isBefore(period.end()))
@@ -104,7 +105,7 @@ public final class SeatVisitors {
                 && reservation.slot().end().isAfter(period.start());
     }
 
-    private static Visitors visitors(SeatState state, Search search) {
+    private static Visitors visitors(LibraryState state, SearchResult search) {
         return new Visitors(
                 search.found().stream()
                         .map(each -> Reservations.detail(state, each))

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
-import dlsms.service.grpc.Errors;
+import dlsms.service.grpc.GrpcErrors;
 import dlsms.threads.Threads;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -25,18 +25,18 @@ public final class BackupStreamApi<M> {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupStreamApi.class);
 
-    private final ServerCallStreamObserver<M> to;
-    private final Function<ByteString, M> message;
+    private final ServerCallStreamObserver<M> responses;
+    private final Function<ByteString, M> toMessage;
     private final CallContext context;
-    private final ExecutorService thread =
+    private final ExecutorService executor =
             Executors.newSingleThreadExecutor(Threads.named("backup").factory());
     // The open backup. Accessed only by this stream's thread.
     private Optional<Backups.Source> source = Optional.empty();
-    private long bytes;
+    private long bytesSent;
 
     private BackupStreamApi(ServerCallStreamObserver<M> to, Function<ByteString, M> message, CallContext context) {
-        this.to = to;
-        this.message = message;
+        this.responses = to;
+        this.toMessage = message;
         this.context = context;
     }
 
@@ -48,16 +48,16 @@ public final class BackupStreamApi<M> {
     public static <M> void send(StreamObserver<M> observer, Function<ByteString, M> message, Backups backups) {
         var to = (ServerCallStreamObserver<M>) observer;
         var stream = new BackupStreamApi<>(to, message, CallContext.current());
-        to.setOnReadyHandler(() -> stream.run(stream::pump));
+        to.setOnReadyHandler(() -> stream.run(stream::sendWhileReady));
         to.setOnCancelHandler(() -> stream.run(stream::end));
         stream.context
-                .recentSignIn()
+                .requireRecentSignIn()
                 .then(recent -> backups.open(stream.context.actor()))
-                .whenComplete((result, error) -> stream.opened(result, Optional.ofNullable(error)));
+                .whenComplete((result, error) -> stream.onOpened(result, Optional.ofNullable(error)));
     }
 
     // Starts streaming, or closes the backup if the caller has already cancelled and the thread has ended.
-    private void opened(Result<Backups.Source> result, Optional<Throwable> error) {
+    private void onOpened(Result<Backups.Source> result, Optional<Throwable> error) {
         if (!run(() -> begin(result, error)) && result instanceof Result.Ok<Backups.Source>(var opened, var ignored)) {
             opened.close();
         }
@@ -65,7 +65,7 @@ public final class BackupStreamApi<M> {
 
     private boolean run(Runnable step) {
         try {
-            thread.execute(step);
+            executor.execute(step);
             return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("event=backup-is-over");
@@ -81,38 +81,38 @@ public final class BackupStreamApi<M> {
         switch (result) {
             case Result.Ok<Backups.Source>(var opened, var ignored) -> {
                 source = Optional.of(opened);
-                if (to.isCancelled()) {
+                if (responses.isCancelled()) {
                     end();
                 } else {
-                    pump();
+                    sendWhileReady();
                 }
             }
             case Result.Failed<Backups.Source>(var failure, var ignored) -> {
-                to.onError(Errors.of(failure));
+                responses.onError(GrpcErrors.of(failure));
                 end();
             }
         }
     }
 
-    private void pump() {
+    private void sendWhileReady() {
         try {
-            while (source.isPresent() && to.isReady() && !to.isCancelled()) {
-                Optional<byte[]> piece = source.get().next();
-                if (piece.isEmpty()) {
-                    to.onCompleted();
+            while (source.isPresent() && responses.isReady() && !responses.isCancelled()) {
+                Optional<byte[]> chunk = source.get().next();
+                if (chunk.isEmpty()) {
+                    responses.onCompleted();
                     LOG.info(
                             "event=backup-sent bytes={} user={} by=\"{}\" {}",
-                            bytes,
+                            bytesSent,
                             context.actor().user().value(),
                             context.actor().name(),
                             context.origin());
                     end();
                     return;
                 }
-                bytes += piece.get().length;
+                bytesSent += chunk.get().length;
                 // The array is never modified again, so it need not be copied.
-                ByteString data = UnsafeByteOperations.unsafeWrap(piece.get());
-                to.onNext(message.apply(data));
+                ByteString data = UnsafeByteOperations.unsafeWrap(chunk.get());
+                responses.onNext(toMessage.apply(data));
             }
         } catch (RuntimeException e) {
             fail(e);
@@ -120,9 +120,10 @@ public final class BackupStreamApi<M> {
     }
 
     private void fail(Throwable error) {
-        if (!to.isCancelled()) {
-            LOG.error("event=backup-failed bytes={}", bytes, error);
-            to.onError(Status.INTERNAL.withDescription("The backup broke off").asRuntimeException());
+        if (!responses.isCancelled()) {
+            LOG.error("event=backup-failed bytes={}", bytesSent, error);
+            responses.onError(
+                    Status.INTERNAL.withDescription("The backup broke off").asRuntimeException());
         }
         end();
     }
@@ -130,6 +131,6 @@ public final class BackupStreamApi<M> {
     private void end() {
         source.ifPresent(Backups.Source::close);
         source = Optional.empty();
-        thread.shutdown();
+        executor.shutdown();
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.service.BackgroundWrites;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -18,19 +18,19 @@ import java.util.function.Supplier;
 public final class Backups implements AutoCloseable {
 
     /** The maximum number of concurrent backups per node. Each backup pins a snapshot of the state on disk. */
-    public static final int UNDER_WAY_MAX = 2;
+    public static final int CONCURRENT_BACKUPS_MAX = 2;
 
     private final Gateway gateway;
     private final BackgroundWrites writes;
-    private final Supplier<Source> states;
-    private final Semaphore free = new Semaphore(UNDER_WAY_MAX);
+    private final Supplier<Source> snapshots;
+    private final Semaphore permits = new Semaphore(CONCURRENT_BACKUPS_MAX);
     private final Set<OpenBackup> open = ConcurrentHashMap.newKeySet();
 
-    /** @param states opens a snapshot of the current state; may block on the disk */
-    public Backups(Gateway gateway, Supplier<Source> states) {
+    /** @param snapshots opens a snapshot of the current state; may block on the disk */
+    public Backups(Gateway gateway, Supplier<Source> snapshots) {
         this.gateway = gateway;
         this.writes = new BackgroundWrites(gateway);
-        this.states = states;
+        this.snapshots = snapshots;
     }
 
     /** The bytes of a backup file, read in chunks. Not thread-safe. Reads may block on the disk. */
@@ -44,15 +44,17 @@ public final class Backups implements AutoCloseable {
         void close();
     }
 
-    /** Opens a backup, which the caller must close. Fails with Busy if {@link #UNDER_WAY_MAX} backups are open. */
+    /**
+     * Opens a backup, which the caller must close. Fails with Busy if {@link #CONCURRENT_BACKUPS_MAX} backups are open.
+     */
     public CompletableFuture<Result<Source>> open() {
-        return gateway.runAsync(this::opened);
+        return gateway.runAsync(this::tryOpen);
     }
 
     /** Opens a backup for a caller, and records that in the audit log as soon as the cluster has a majority. */
     CompletableFuture<Result<Source>> open(Actor caller) {
         return open().thenApply(result -> result.map(source -> {
-            writes.propose(caller, new SeatCommand.Operation("download of a backup", ""), () -> {});
+            writes.propose(caller, new LibraryCommand.Operation("download of a backup", ""), () -> {});
             return source;
         }));
     }
@@ -60,20 +62,20 @@ public final class Backups implements AutoCloseable {
     /** Aborts all open backups, so that the storage can be closed. */
     @Override
     public void close() {
-        free.drainPermits();
+        permits.drainPermits();
         List.copyOf(open).forEach(OpenBackup::close);
     }
 
-    private Result<Source> opened() {
-        if (!free.tryAcquire()) {
+    private Result<Source> tryOpen() {
+        if (!permits.tryAcquire()) {
             return Result.failed(new Failure.Busy("backupsMax"));
         }
         try {
-            var opened = new OpenBackup(states.get());
+            var opened = new OpenBackup(snapshots.get());
             open.add(opened);
             return new Result.Ok<>(opened, gateway.appliedIndex());
         } catch (RuntimeException e) {
-            free.release();
+            permits.release();
             throw e;
         }
     }
@@ -102,7 +104,7 @@ public final class Backups implements AutoCloseable {
                 closed = true;
                 state.close();
                 open.remove(this);
-                free.release();
+                permits.release();
             }
         }
     }

@@ -1,12 +1,12 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Role;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Role;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.hash.Sha256;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -40,10 +40,10 @@ public final class Bootstrap implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
-    private static final long AFTER_FAILURE_MILLIS = 500;
+    private static final long RETRY_DELAY_MILLIS = 500;
 
     /** How long a follower waits for the leader to add missing data before the follower proposes the data itself. */
-    private static final long FOR_LEADER_MILLIS = 2_000;
+    private static final long LEADER_WAIT_MILLIS = 2_000;
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
     private static final int SECRET_BYTES = 32;
@@ -51,38 +51,38 @@ public final class Bootstrap implements AutoCloseable {
     private static final int REQUEST_ID_BYTES = 16;
 
     private final Gateway gateway;
-    private final Supplier<InitialData> wants;
+    private final Supplier<InitialData> initialDataSupplier;
     private final boolean isFirstStart;
-    private volatile InitialData wanted = new InitialData(false, Optional.empty()); // replaced at start
+    private volatile InitialData initialData = new InitialData(false, Optional.empty()); // replaced at start
 
     /** The number of records that were missing at this node's last check as a follower. */
-    private volatile int missingBefore;
+    private volatile int previousMissingCount;
 
     /** The names of the records that the rules have refused. They are not proposed again. */
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
     private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Threads.named("bootstrap").factory());
 
     /**
      * Keeps the node unready until the initial data exists.
      *
-     * @param wants supplies the data to add; called once, on the bootstrap thread
+     * @param initialDataSupplier supplies the data to add; called once, on the bootstrap thread
      */
-    public Bootstrap(Gateway gateway, Supplier<InitialData> wants) {
+    public Bootstrap(Gateway gateway, Supplier<InitialData> initialDataSupplier) {
         this.gateway = gateway;
-        this.wants = wants;
+        this.initialDataSupplier = initialDataSupplier;
         this.isFirstStart = gateway.machine().cluster().isEmpty();
-        gateway.readiness().watch(Readiness.Lack.ACCOUNTS, () -> !done.isDone());
+        gateway.readiness().addCondition(Readiness.NotReadyReason.ACCOUNTS, () -> !done.isDone());
     }
 
     /**
      * A new cluster's initial records.
      *
-     * @param sampleHash the sample users' password hash
+     * @param samplePasswordHash the sample users' password hash
      */
-    public record InitialData(boolean sampleData, Optional<FirstStaff> staff, String sampleHash) {
+    public record InitialData(boolean sampleData, Optional<FirstStaff> staff, String samplePasswordHash) {
 
         public InitialData(boolean sampleData, Optional<FirstStaff> staff) {
             this(sampleData, staff, SampleData.PASSWORD_HASH);
@@ -105,18 +105,18 @@ public final class Bootstrap implements AutoCloseable {
 
     /** Starts adding the missing initial data, and retries until all of it exists. */
     public void start() {
-        done.thenRunAsync(() -> wanted.staff().ifPresent(this::warnUnlessStaff), thread);
-        thread.execute(this::begin);
+        done.thenRunAsync(() -> initialData.staff().ifPresent(this::warnUnlessStaff), executor);
+        executor.execute(this::begin);
     }
 
     private void begin() {
         try {
-            wanted = wants.get();
-            gateway.machine().whenChanged(this::completeIfInitialized);
+            initialData = initialDataSupplier.get();
+            gateway.machine().onStateChanged(this::completeIfInitialized);
             checkMissing();
         } catch (RuntimeException e) {
             LOG.warn("event=bootstrap-cannot-begin", e);
-            thread.schedule(this::begin, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
+            executor.schedule(this::begin, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -127,49 +127,51 @@ public final class Bootstrap implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     /** Detects that another node has added the initial data. Runs on the main loop. */
     private void completeIfInitialized() {
-        SeatState state = gateway.machine().state();
-        if (!done.isDone() && state.cluster().isPresent() && missing(state).isEmpty()) {
+        LibraryState state = gateway.machine().state();
+        if (!done.isDone() && state.cluster().isPresent() && findMissing(state).isEmpty()) {
             done.complete(null);
         }
     }
 
     // Checks for missing data with a linearizable read, because a new leader may not have applied all entries yet.
     private void checkMissing() {
-        CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // before the read, so no election is missed
-        gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::missing)
-                .whenComplete((result, error) -> next(error == null ? result : unknown(error), nextLeader));
+        CompletableFuture<Void> nextLeader =
+                gateway.node().nextLeaderChange(); // before the read, so no election is missed
+        gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::findMissing)
+                .whenComplete(
+                        (result, error) -> onMissingChecked(error == null ? result : readFailure(error), nextLeader));
     }
 
-    private void next(Result<List<SampleData.Missing>> result, CompletableFuture<Void> nextLeader) {
+    private void onMissingChecked(Result<List<SampleData.MissingRecord>> result, CompletableFuture<Void> nextLeader) {
         switch (result) {
-            case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
+            case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
             when missing.isEmpty() -> done.complete(null);
-            case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
-            when gateway.node().leads() || missing.size() == missingBefore -> propose(missing, 0);
+            case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
+            when gateway.node().isLeader() || missing.size() == previousMissingCount -> propose(missing, 0);
             // Give the leader time to add the data, then check again: its options may request less than ours.
-            case Result.Ok<List<SampleData.Missing>>(var missing, var ignored) -> {
-                missingBefore = missing.size();
+            case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored) -> {
+                previousMissingCount = missing.size();
                 nextLeader
-                        .completeOnTimeout(null, FOR_LEADER_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenRunAsync(this::checkMissing, thread);
+                        .completeOnTimeout(null, LEADER_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenRunAsync(this::checkMissing, executor);
             }
             // The read usually fails because there is no leader yet.
-            case Result.Failed<List<SampleData.Missing>> failed ->
+            case Result.Failed<List<SampleData.MissingRecord>> failed ->
                 nextLeader
-                        .completeOnTimeout(null, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenRunAsync(this::checkMissing, thread);
+                        .completeOnTimeout(null, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenRunAsync(this::checkMissing, executor);
         }
     }
 
     private void warnUnlessStaff(FirstStaff staff) {
         gateway.read(
                         Call.bySystem("", COMMAND_TIMEOUT),
-                        state -> state.userByStudentId(staff.studentId()).filter(user -> !user.staff()))
+                        state -> state.userByStudentId(staff.studentId()).filter(user -> !user.isStaff()))
                 .thenAccept(result -> {
                     if (result instanceof Result.Ok<Optional<User>>(Optional<User> student, var ignored)
                             && student.isPresent()) {
@@ -178,20 +180,20 @@ public final class Bootstrap implements AutoCloseable {
                 });
     }
 
-    private void propose(List<SampleData.Missing> missing, int number) {
-        if (number == missing.size()) {
+    private void propose(List<SampleData.MissingRecord> missing, int index) {
+        if (index == missing.size()) {
             checkMissing();
             return;
         }
-        SampleData.Missing next = missing.get(number);
-        gateway.propose(Call.bySystem(requestId(next), COMMAND_TIMEOUT), next.command(), SeatAnswer::outcome)
+        SampleData.MissingRecord next = missing.get(index);
+        gateway.propose(Call.bySystem(requestId(next), COMMAND_TIMEOUT), next.command(), CommandAnswer::outcome)
                 .whenComplete((result, error) -> {
                     if (error == null && result instanceof Result.Ok<Outcome>(Outcome outcome, var ignored)) {
                         if (outcome instanceof Outcome.Rejected why) {
                             LOG.warn("event=not-added what=\"{}\" why=\"{}\"", next.name(), why.text());
                             refused.add(next.name());
                         }
-                        propose(missing, number + 1);
+                        propose(missing, index + 1);
                     } else {
                         LOG.info("event=not-added-yet what={} result={}", next.name(), result, error);
                         retryLater();
@@ -201,7 +203,7 @@ public final class Bootstrap implements AutoCloseable {
 
     // Derives a request id from the cluster's secret, so that all nodes use the same id and callers cannot guess it.
     // Initializing the cluster needs no id, because that command is idempotent.
-    private String requestId(SampleData.Missing missing) {
+    private String requestId(SampleData.MissingRecord missing) {
         return gateway.machine()
                 .cluster()
                 .map(cluster -> hash(cluster.tokenSecret(), missing.name()))
@@ -215,20 +217,21 @@ public final class Bootstrap implements AutoCloseable {
         return HexFormat.of().formatHex(sha256.digest(), 0, REQUEST_ID_BYTES);
     }
 
-    private List<SampleData.Missing> missing(SeatState state) {
+    private List<SampleData.MissingRecord> findMissing(LibraryState state) {
         if (state.cluster().isEmpty()) {
-            return List.of(new SampleData.Missing("found", new SeatCommand.InitializeCluster(newCluster())));
+            return List.of(new SampleData.MissingRecord("found", new LibraryCommand.InitializeCluster(newCluster())));
         }
-        var missing = new ArrayList<SampleData.Missing>();
-        if (wanted.sampleData()) {
-            missing.addAll(SampleData.missing(state, wanted.sampleHash()));
+        var missing = new ArrayList<SampleData.MissingRecord>();
+        if (initialData.sampleData()) {
+            missing.addAll(SampleData.findMissing(state, initialData.samplePasswordHash()));
         }
-        wanted.staff()
+        initialData
+                .staff()
                 .filter(staff -> state.userByStudentId(staff.studentId()).isEmpty())
                 .map(staff ->
-                        new SeatCommand.Register(staff.studentId(), staff.name(), staff.passwordHash(), Role.STAFF))
+                        new LibraryCommand.Register(staff.studentId(), staff.name(), staff.passwordHash(), Role.STAFF))
                 // Include the last user number, so that re-creating an erased account counts as a new request.
-                .ifPresent(command -> missing.add(new SampleData.Missing(
+                .ifPresent(command -> missing.add(new SampleData.MissingRecord(
                         "staff " + command.studentId() + " " + state.lastIds().user(), command)));
         missing.removeIf(each -> refused.contains(each.name()));
         return missing;
@@ -244,14 +247,14 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     private void retryLater() {
-        if (!thread.isShutdown()) {
-            thread.schedule(this::checkMissing, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
+        if (!executor.isShutdown()) {
+            executor.schedule(this::checkMissing, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private Result<List<SampleData.Missing>> unknown(Throwable error) {
+    private Result<List<SampleData.MissingRecord>> readFailure(Throwable error) {
         // All reads fail while the node shuts down, so don't warn then.
-        if (!thread.isShutdown()) {
+        if (!executor.isShutdown()) {
             LOG.warn("event=bootstrap-cannot-look", error);
         }
         return Result.failed(new Failure.Unavailable(Failure.Reason.NOT_CONFIRMED, "the node is closing"));

@@ -1,8 +1,8 @@
 package dlsms.feature.cluster;
 
 import dlsms.core.codec.CommandCodec;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Level;
 import dlsms.core.statemachine.LogTail;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.NodeView;
@@ -31,7 +31,7 @@ public final class ClusterView {
     public static final int LINES_MAX = 1_000;
 
     private static final int LINES_DEFAULT = 20;
-    private static final Duration STATE_WAIT = Duration.ofSeconds(2);
+    private static final Duration STATE_READ_TIMEOUT = Duration.ofSeconds(2);
 
     private final Gateway gateway;
     private final LogTail log;
@@ -46,9 +46,9 @@ public final class ClusterView {
     /**
      * A readable description of one log entry.
      *
-     * @param chain the rolling hash of this entry and all earlier entries
+     * @param chainHash the rolling hash of this entry and all earlier entries
      */
-    public record LogLine(long index, long term, Instant stamp, String text, long chain) {}
+    public record LogLine(long index, long term, Instant timestamp, String text, long chainHash) {}
 
     /**
      * @param withHash whether to hash the whole state, which occupies the main loop for a few milliseconds per 10,000
@@ -56,10 +56,10 @@ public final class ClusterView {
      */
     public CompletableFuture<Result<NodeStatus>> status(Call call, boolean withHash) {
         return gateway.read(
-                        call.here(0),
+                        call.withLocalRead(0),
                         state -> new NodeStatus.State(
                                 gateway.appliedIndex(),
-                                state.liveReservations(),
+                                state.liveReservationCount(),
                                 withHash ? Optional.of(state.hash()) : Optional.empty(),
                                 state.retention().days(),
                                 levels(),
@@ -73,8 +73,8 @@ public final class ClusterView {
      * @param count 1 to {@link #LINES_MAX}, or 0 for the default
      */
     public CompletableFuture<Result<List<LogLine>>> tail(int count) {
-        return Inputs.check(lines(count))
-                .then(valid -> gateway.runAsync(() -> newest(count == 0 ? LINES_DEFAULT : count))
+        return Inputs.check(validateCount(count))
+                .then(valid -> gateway.runAsync(() -> readNewestLines(count == 0 ? LINES_DEFAULT : count))
                         .thenCompose(lines -> lines));
     }
 
@@ -83,8 +83,8 @@ public final class ClusterView {
      *
      * @param to the new leader; empty for the voter whose log is most up to date
      */
-    public CompletableFuture<Result<String>> transfer(Call call, String to) {
-        return successor(gateway.node().view(), to).then(successor -> {
+    public CompletableFuture<Result<String>> transferLeadership(Call call, String to) {
+        return chooseSuccessor(gateway.node().view(), to).then(successor -> {
             if (!successor.equals(gateway.node().view().self())) {
                 gateway.node().transferTo(successor);
             }
@@ -105,21 +105,21 @@ public final class ClusterView {
                 gateway.node().view(),
                 gateway.machine().cluster(),
                 state,
-                NodeStatus.work(gateway.node().counters(), cpuMillis()),
+                NodeStatus.counters(gateway.node().counters(), cpuMillis()),
                 projections.status());
     }
 
     /** Reads from disk. If the state can't be read in time, all lines are anonymous. */
-    private CompletableFuture<Result<List<LogLine>>> newest(int count) {
+    private CompletableFuture<Result<List<LogLine>>> readNewestLines(int count) {
         NodeView node = gateway.node().view();
         List<LogTail.Line> lines = log.upTo(node.lastIndex(), count);
-        List<Predicate<SeatState>> checks = lines.stream()
+        List<Predicate<LibraryState>> checks = lines.stream()
                 .map(line -> line.request()
-                        .map(request -> ErasedInLog.check(request, gateway.machine()::past))
+                        .map(request -> LogErasureCheck.forRequest(request, gateway.machine()::past))
                         .orElse(state -> false))
                 .toList();
         return gateway.read(
-                        Call.bySystem("", STATE_WAIT).here(0),
+                        Call.bySystem("", STATE_READ_TIMEOUT).withLocalRead(0),
                         state -> checks.stream().map(check -> check.test(state)).toList())
                 .thenApply(read -> IntStream.range(0, lines.size())
                         .mapToObj(at -> line(
@@ -137,13 +137,14 @@ public final class ClusterView {
         return new LogLine(line.index(), line.term(), line.stamp(), text, line.chain());
     }
 
-    private static Optional<Failure> lines(int count) {
+    private static Optional<Failure> validateCount(int count) {
         return count >= 0 && count <= LINES_MAX
                 ? Optional.empty()
-                : Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "count", "count is 0 to " + LINES_MAX));
+                : Optional.of(
+                        Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "count", "count is 0 to " + LINES_MAX));
     }
 
-    private Result<String> successor(NodeView node, String to) {
+    private Result<String> chooseSuccessor(NodeView node, String to) {
         if (node.leader().filter(node.self()::equals).isEmpty()) {
             return Result.failed(gateway.notLeader());
         }
@@ -160,22 +161,22 @@ public final class ClusterView {
                 .max(Comparator.comparingLong(NodeView.PeerView::matchIndex))
                 .map(peer -> Result.ok(peer.id()))
                 .orElseGet(() -> Result.failed(Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE, "to", "there is no other node to hand leadership to: " + to)));
+                        Failure.InvalidReason.BAD_VALUE, "to", "there is no other node to hand leadership to: " + to)));
     }
 
-    private CompletableFuture<Result<String>> awaitLeader(String wanted, Deadline deadline) {
-        CompletableFuture<Void> change = gateway.node().nextLeader();
+    private CompletableFuture<Result<String>> awaitLeader(String expected, Deadline deadline) {
+        CompletableFuture<Void> change = gateway.node().nextLeaderChange();
         Optional<String> leader = gateway.node().leader();
-        if (leader.filter(wanted::equals).isPresent()) {
-            return CompletableFuture.completedFuture(new Result.Ok<>(wanted, gateway.appliedIndex()));
+        if (leader.filter(expected::equals).isPresent()) {
+            return CompletableFuture.completedFuture(new Result.Ok<>(expected, gateway.appliedIndex()));
         }
-        if (deadline.over(gateway.node().clock())) {
+        if (deadline.isExpiredOrCancelled(gateway.node().clock())) {
             return CompletableFuture.completedFuture(Result.failed(gateway.unavailable(
-                    Failure.Reason.OUTCOME_UNKNOWN, wanted + " has not taken over leadership yet")));
+                    Failure.Reason.OUTCOME_UNKNOWN, expected + " has not taken over leadership yet")));
         }
-        long left = deadline.left(gateway.node().clock()).toNanos();
-        return gateway.onIo(change.completeOnTimeout(null, left, TimeUnit.NANOSECONDS))
-                .thenCompose(ignored -> awaitLeader(wanted, deadline));
+        long remainingNanos = deadline.remaining(gateway.node().clock()).toNanos();
+        return gateway.onIoThread(change.completeOnTimeout(null, remainingNanos, TimeUnit.NANOSECONDS))
+                .thenCompose(ignored -> awaitLeader(expected, deadline));
     }
 
     private static long cpuMillis() {

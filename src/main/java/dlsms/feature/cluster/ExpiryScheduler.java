@@ -1,10 +1,10 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -37,32 +37,32 @@ public final class ExpiryScheduler implements AutoCloseable {
     private final Gateway gateway;
     private final AtomicBoolean inFlight = new AtomicBoolean();
     private final SecureRandom seeds = new SecureRandom();
-    private Instant knownOutageEnd;
-    private final ScheduledExecutorService thread =
+    private Instant lastOutageEnd;
+    private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("expiry").factory());
 
     public ExpiryScheduler(Gateway gateway) {
         this.gateway = gateway;
-        this.knownOutageEnd = gateway.machine().outageEnd();
+        this.lastOutageEnd = gateway.machine().outageEnd();
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(
+        executor.scheduleWithFixedDelay(
                 this::expireIfDue, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     void expireIfDue() {
         logOutage();
-        if (gateway.node().leads() && due().isPresent() && inFlight.compareAndSet(false, true)) {
+        if (gateway.node().isLeader() && dueCommand().isPresent() && inFlight.compareAndSet(false, true)) {
             gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> true)
                     .thenCompose(confirmed -> confirmed.then(yes -> propose()))
                     .whenComplete((result, error) -> {
-                        if (error != null && !thread.isShutdown()) {
+                        if (error != null && !executor.isShutdown()) {
                             LOG.warn("event=sweep-failed", error);
                         }
                         inFlight.set(false);
@@ -72,15 +72,15 @@ public final class ExpiryScheduler implements AutoCloseable {
 
     private void logOutage() {
         Instant end = gateway.machine().outageEnd();
-        if (end.isAfter(knownOutageEnd)) {
+        if (end.isAfter(lastOutageEnd)) {
             LOG.info("event=outage-ended time={}", end);
         }
-        knownOutageEnd = end;
+        lastOutageEnd = end;
     }
 
     private CompletableFuture<Result<Outcome>> propose() {
-        Optional<SeatCommand> command = gateway.node().leads() ? due() : Optional.empty();
-        return command.map(due -> gateway.propose(Call.bySystem("", COMMAND_TIMEOUT), due, SeatAnswer::outcome)
+        Optional<LibraryCommand> command = gateway.node().isLeader() ? dueCommand() : Optional.empty();
+        return command.map(due -> gateway.propose(Call.bySystem("", COMMAND_TIMEOUT), due, CommandAnswer::outcome)
                         .thenCompose(result -> due instanceof DrawCommand
                                 ? result.then(this::continueDraw)
                                 : CompletableFuture.completedFuture(result)))
@@ -100,17 +100,17 @@ public final class ExpiryScheduler implements AutoCloseable {
     }
 
     /** Returns the command that is due now, if any. */
-    private Optional<SeatCommand> due() {
-        if (isOver(gateway.machine().nextDue()) || isOver(gateway.machine().nextHeartbeat())) {
-            return Optional.of(new SeatCommand.Tick());
+    private Optional<LibraryCommand> dueCommand() {
+        if (isDue(gateway.machine().nextDue()) || isDue(gateway.machine().nextHeartbeat())) {
+            return Optional.of(new LibraryCommand.Tick());
         }
-        if (isOver(gateway.machine().nextDraw())) {
+        if (isDue(gateway.machine().nextDraw())) {
             return Optional.of(new DrawCommand.ServeDraw(seeds.nextLong()));
         }
-        return isOver(gateway.machine().nextDrop()) ? Optional.of(new SeatCommand.DropHistory()) : Optional.empty();
+        return isDue(gateway.machine().nextDrop()) ? Optional.of(new LibraryCommand.DropHistory()) : Optional.empty();
     }
 
-    private boolean isOver(Optional<Instant> due) {
+    private boolean isDue(Optional<Instant> due) {
         return due.filter(moment -> !gateway.now().isBefore(moment)).isPresent();
     }
 }

@@ -2,9 +2,9 @@ package dlsms.feature.cluster;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.NodeView;
 import dlsms.engine.node.StateReport;
@@ -27,35 +27,36 @@ public final class LevelRaiser implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LevelRaiser.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration NEW_CHECK_INTERVAL = Duration.ofMillis(20);
+    private static final Duration NEW_CLUSTER_CHECK_INTERVAL = Duration.ofMillis(20);
 
     /**
      * How long a new cluster waits to reach the newest level. It may never do so if a founding node runs an older
      * release.
      */
-    private static final Duration NEW_WAIT_MAX = Duration.ofSeconds(5);
+    private static final Duration NEW_CLUSTER_WAIT_MAX = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private final Supplier<SortedMap<String, StateReport>> others;
-    private Level seen = Level.OLDEST;
+    private final Supplier<SortedMap<String, StateReport>> peerReports;
+    private Level loggedLevel = Level.OLDEST;
 
     /** Whether this node is still waiting for a new cluster's level to be raised. */
-    private volatile boolean isAwaited;
+    private volatile boolean isAwaitingRaise;
 
-    private Optional<Long> foundedNanos = Optional.empty();
+    private Optional<Long> initializedNanos = Optional.empty();
 
     /**
      * The index that all nodes must apply before the level is raised, so that no upgrade hold is missed; empty if no
      * upgrade is pending.
      */
-    private Optional<Long> asOf = Optional.empty();
+    private Optional<Long> requiredIndex = Optional.empty();
 
     /**
-     * @param others supplies the other nodes' state reports by node name; nodes without a current report are omitted
+     * @param peerReports supplies the other nodes' state reports by node name; nodes without a current report are
+     *     omitted
      */
-    public LevelRaiser(Gateway gateway, Supplier<SortedMap<String, StateReport>> others) {
+    public LevelRaiser(Gateway gateway, Supplier<SortedMap<String, StateReport>> peerReports) {
         this.gateway = gateway;
-        this.others = others;
+        this.peerReports = peerReports;
     }
 
     /**
@@ -63,63 +64,63 @@ public final class LevelRaiser implements AutoCloseable {
      * the newest level. The node checks frequently and stays unready until then. Call only on a node that starts
      * without a cluster.
      */
-    public void raiseNew() {
-        isAwaited = true;
-        gateway.readiness().watch(Readiness.Lack.LEVEL, () -> isAwaited);
+    public void raiseNewCluster() {
+        isAwaitingRaise = true;
+        gateway.readiness().addCondition(Readiness.NotReadyReason.LEVEL, () -> isAwaitingRaise);
         Threads.named("level").start(() -> {
-            while (isAwaited) {
+            while (isAwaitingRaise) {
                 try {
                     raiseIfPossible();
                 } catch (RuntimeException e) {
                     LOG.warn("event=look-failed", e);
                 }
-                if (!isToBeRaised()) {
-                    isAwaited = false;
+                if (!isRaisePending()) {
+                    isAwaitingRaise = false;
                 }
-                LockSupport.parkNanos(NEW_CHECK_INTERVAL.toNanos());
+                LockSupport.parkNanos(NEW_CLUSTER_CHECK_INTERVAL.toNanos());
             }
         });
     }
 
-    private boolean isToBeRaised() {
+    private boolean isRaisePending() {
         if (gateway.machine().cluster().isEmpty()) {
             return true;
         }
-        foundedNanos = foundedNanos.or(() -> Optional.of(System.nanoTime()));
+        initializedNanos = initializedNanos.or(() -> Optional.of(System.nanoTime()));
         return gateway.machine().level() != Level.NEWEST
                 && !gateway.machine().upgradeHold().held()
-                && System.nanoTime() - foundedNanos.get() < NEW_WAIT_MAX.toNanos();
+                && System.nanoTime() - initializedNanos.get() < NEW_CLUSTER_WAIT_MAX.toNanos();
     }
 
     @Override
     public void close() {
-        isAwaited = false;
+        isAwaitingRaise = false;
     }
 
     /** Raises the level if that is possible now. Must be called periodically. */
     public synchronized void raiseIfPossible() {
         logIfChanged(gateway.machine().level());
-        SortedMap<String, StateReport> reports = others.get();
-        Level known = knownToAll(reports);
-        boolean higher = known.compareTo(gateway.machine().level()) > 0;
-        if (!gateway.node().leads() || gateway.machine().cluster().isEmpty() || !higher) {
-            asOf = Optional.empty();
-        } else if (asOf.isEmpty()) {
-            asOf = Optional.of(gateway.appliedIndex());
-        } else if (reports.values().stream().allMatch(each -> each.appliedIndex() >= asOf.get())) {
-            raise(known, asOf.get());
-            asOf = Optional.empty();
+        SortedMap<String, StateReport> reports = peerReports.get();
+        Level supported = highestCommonLevel(reports);
+        boolean isHigher = supported.compareTo(gateway.machine().level()) > 0;
+        if (!gateway.node().isLeader() || gateway.machine().cluster().isEmpty() || !isHigher) {
+            requiredIndex = Optional.empty();
+        } else if (requiredIndex.isEmpty()) {
+            requiredIndex = Optional.of(gateway.appliedIndex());
+        } else if (reports.values().stream().allMatch(each -> each.appliedIndex() >= requiredIndex.get())) {
+            raise(supported, requiredIndex.get());
+            requiredIndex = Optional.empty();
         }
     }
 
     private void logIfChanged(Level now) {
-        if (now != seen) {
-            seen = now;
+        if (now != loggedLevel) {
+            loggedLevel = now;
             LOG.info("event=level node={} level={}", gateway.node().view().self(), now.number());
         }
     }
 
-    private Level knownToAll(SortedMap<String, StateReport> reports) {
+    private Level highestCommonLevel(SortedMap<String, StateReport> reports) {
         NodeView node = gateway.node().view();
         int lowest = node.members().members().stream()
                 .map(NodeView.MemberView::id)
@@ -137,9 +138,9 @@ public final class LevelRaiser implements AutoCloseable {
         if (gateway.machine().upgradeHold().held()) {
             return;
         }
-        var request = new Request("", Actor.SYSTEM, new SeatCommand.RaiseLevel(level, upTo));
+        var request = new Request("", Actor.SYSTEM, new LibraryCommand.RaiseLevel(level, upTo));
         gateway.node()
-                .proposeHere(
+                .proposeLocally(
                         CommandCodec.encode(request),
                         Deadline.in(TIMEOUT, gateway.node().clock()));
     }

@@ -42,9 +42,9 @@ public final class Members {
      *
      * @param address the HOST:PORT of its peer port; empty if unknown
      * @param role voter, learner or returning
-     * @param disk the id of its data folder; 0 if not yet known
+     * @param diskId the id of its data folder; 0 if not yet known
      */
-    public record Member(String id, String address, String role, long disk) {}
+    public record Member(String id, String address, String role, long diskId) {}
 
     /** Lists the members, ordered by name. Works without a leader. */
     public CompletableFuture<Result<View>> list() {
@@ -57,29 +57,29 @@ public final class Members {
      * @param address the HOST:PORT of its peer port
      */
     public CompletableFuture<Result<View>> add(Call call, String name, String address) {
-        return Inputs.check(name(name), address(address))
-                .then(fine -> change(call, (node, deadline) -> node.addMember(name, address, deadline)));
+        return Inputs.check(validateName(name), validateAddress(address))
+                .then(valid -> change(call, (node, deadline) -> node.addMember(name, address, deadline)));
     }
 
     /** Promotes a learner that has caught up to a voter. */
     public CompletableFuture<Result<View>> promote(Call call, String name) {
-        return Inputs.check(name(name))
-                .then(fine -> change(call, (node, deadline) -> node.promoteMember(name, deadline)));
+        return Inputs.check(validateName(name))
+                .then(valid -> change(call, (node, deadline) -> node.promoteMember(name, deadline)));
     }
 
     /** Removes a node from the cluster. The node may be the leader. */
     public CompletableFuture<Result<View>> remove(Call call, String name) {
-        return Inputs.check(name(name))
-                .then(fine -> change(call, (node, deadline) -> node.removeMember(name, deadline)));
+        return Inputs.check(validateName(name))
+                .then(valid -> change(call, (node, deadline) -> node.removeMember(name, deadline)));
     }
 
     private CompletableFuture<Result<View>> change(
             Call call, BiFunction<Node, Deadline, CompletableFuture<ProposalOutcome>> change) {
         Node node = gateway.node();
-        if (!node.leads()) {
+        if (!node.isLeader()) {
             return CompletableFuture.completedFuture(notLeader());
         }
-        return gateway.onIo(change.apply(node, Deadline.in(call.timeout(), node.clock())))
+        return gateway.onIoThread(change.apply(node, Deadline.in(call.timeout(), node.clock())))
                 .thenApply(this::result);
     }
 
@@ -87,7 +87,7 @@ public final class Members {
         return switch (proposed) {
             case AppliedProposal applied -> new Result.Ok<>(view(applied.index()), applied.index());
             case ProposalOutcome.Refused(String why) ->
-                gateway.node().leads() ? Result.failed(new Failure.NotNow(why)) : notLeader();
+                gateway.node().isLeader() ? Result.failed(new Failure.NotNow(why)) : notLeader();
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
                 Result.failed(new Failure.Busy(limit, retryMillis));
             case ProposalOutcome.Unknown(String why) ->
@@ -116,21 +116,23 @@ public final class Members {
                 .toList();
     }
 
-    private static Optional<Failure> name(String name) {
+    private static Optional<Failure> validateName(String name) {
         return NAME.matcher(name).matches()
                 ? Optional.empty()
-                : Optional.of(
-                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "id", "id has 1 to 32 letters, digits, '-' or '_'"));
+                : Optional.of(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE, "id", "id has 1 to 32 letters, digits, '-' or '_'"));
     }
 
-    private static Optional<Failure> address(String address) {
+    private static Optional<Failure> validateAddress(String address) {
         var matcher = ADDRESS.matcher(address);
-        boolean fine = matcher.matches()
+        boolean valid = matcher.matches()
                 && Integer.parseInt(matcher.group(1)) >= 1
                 && Integer.parseInt(matcher.group(1)) <= PORT_MAX;
-        return fine
+        return valid
                 ? Optional.empty()
                 : Optional.of(Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE, "address", "address is HOST:PORT, with a port from 1 to 65535"));
+                        Failure.InvalidReason.BAD_VALUE,
+                        "address",
+                        "address is HOST:PORT, with a port from 1 to 65535"));
     }
 }

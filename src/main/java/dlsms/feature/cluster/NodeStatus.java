@@ -1,6 +1,6 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.Cluster;
+import dlsms.core.model.Cluster;
 import dlsms.engine.node.NodeCounters;
 import dlsms.engine.node.NodeView;
 import dlsms.integration.projection.ProjectionStatus;
@@ -24,7 +24,7 @@ public record NodeStatus(
         String leader,
         Log log,
         State state,
-        Work work,
+        Counters counters,
         List<Peer> peers,
         List<Members.Member> members,
         Voters voters,
@@ -54,10 +54,10 @@ public record NodeStatus(
 
     /**
      * @param cluster the cluster's level, which limits what the log may contain
-     * @param known the highest level that this release supports
+     * @param supported the highest level that this release supports
      * @param held whether an operator has put upgrades on hold
      */
-    public record Levels(int cluster, int known, boolean held) {}
+    public record Levels(int cluster, int supported, boolean held) {}
 
     /**
      * @param health "good", "full" or "sick"
@@ -68,9 +68,9 @@ public record NodeStatus(
 
     /**
      * @param agreed "yes", "unheard" (too few nodes have reported their clocks) or "apart" (no majority agrees)
-     * @param offMillis how far this clock is ahead of the agreed time
+     * @param offsetMillis how far this clock is ahead of the agreed time
      */
-    public record Clock(String agreed, long offMillis) {}
+    public record Clock(String agreed, long offsetMillis) {}
 
     /**
      * Process counters since startup.
@@ -78,7 +78,7 @@ public record NodeStatus(
      * @param syncs the number of log syncs
      * @param cpuMillis the CPU time of all threads
      */
-    public record Work(long syncs, long entriesSynced, long cpuMillis) {}
+    public record Counters(long syncs, long entriesSynced, long cpuMillis) {}
 
     /**
      * The leader's view of another node.
@@ -88,7 +88,11 @@ public record NodeStatus(
     public record Peer(String id, long matchIndex, long nextIndex, boolean active, String state) {}
 
     static NodeStatus of(
-            NodeView node, Optional<Cluster> cluster, State state, Work work, Optional<ProjectionStatus> projection) {
+            NodeView node,
+            Optional<Cluster> cluster,
+            State state,
+            Counters work,
+            Optional<ProjectionStatus> projection) {
         return new NodeStatus(
                 node.self(),
                 cluster.map(Cluster::id).orElse(""),
@@ -104,7 +108,7 @@ public record NodeStatus(
                         node.disk().health(),
                         node.disk().snapshotSent(),
                         node.disk().snapshotInstalled()),
-                new Clock(node.clock().agreed(), node.clock().offMicros() / 1_000),
+                new Clock(node.clock().agreed(), node.clock().offsetMicros() / 1_000),
                 projection);
     }
 
@@ -118,8 +122,8 @@ public record NodeStatus(
                 node.disk().logBytes());
     }
 
-    static Work work(NodeCounters counters, long cpuMillis) {
-        return new Work(counters.writes(), counters.entriesWritten(), cpuMillis);
+    static Counters counters(NodeCounters counters, long cpuMillis) {
+        return new Counters(counters.writes(), counters.entriesWritten(), cpuMillis);
     }
 
     private static Peer peer(NodeView.PeerView peer) {

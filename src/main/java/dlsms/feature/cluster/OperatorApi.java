@@ -3,13 +3,13 @@ package dlsms.feature.cluster;
 import com.google.api.HttpBody;
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
-import dlsms.core.seat.state.Retention;
+import dlsms.core.model.state.Retention;
 import dlsms.integration.auth.TokenKeyFingerprints;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
-import dlsms.service.grpc.Masks;
 import dlsms.service.grpc.Replies;
+import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.BackupRequest;
 import dlsms.wire.v1.CreateMemberRequest;
 import dlsms.wire.v1.DeleteMemberRequest;
@@ -42,13 +42,13 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     private static final String RETENTION_DAYS = "retention_days";
     private static final String KEEP_NAMES_DAYS = "keep_names_days";
 
-    private final Upkeep upkeep;
+    private final OperatorServices services;
     private final Backups backups;
     private final TokenKeyFingerprints tokenSecrets;
 
-    public OperatorApi(Upkeep upkeep, Backups backups, TokenKeyFingerprints tokenSecrets) {
+    public OperatorApi(OperatorServices services, Backups backups, TokenKeyFingerprints tokenSecrets) {
         this.tokenSecrets = tokenSecrets;
-        this.upkeep = upkeep;
+        this.services = services;
         this.backups = backups;
     }
 
@@ -56,18 +56,17 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void getNode(GetNodeRequest request, StreamObserver<Node> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.cluster().status(incoming.read(), request.getStateHash()),
-                status -> OperatorMessages.node(status, tokenSecrets));
+                incoming -> services.cluster().status(incoming.read(), request.getStateHash()),
+                status -> OperatorProtos.node(status, tokenSecrets));
     }
 
     @Override
     public void listLogEntries(ListLogEntriesRequest request, StreamObserver<ListLogEntriesResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> upkeep.cluster().tail(request.getPageSize()),
+                incoming -> services.cluster().tail(request.getPageSize()),
                 lines -> ListLogEntriesResponse.newBuilder()
-                        .addAllEntries(
-                                lines.stream().map(OperatorMessages::entry).toList())
+                        .addAllEntries(lines.stream().map(OperatorProtos::entry).toList())
                         .build());
     }
 
@@ -86,10 +85,10 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void listMembers(ListMembersRequest request, StreamObserver<ListMembersResponse> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.members().list(),
+                incoming -> services.members().list(),
                 view -> ListMembersResponse.newBuilder()
                         .addAllMembers(view.members().stream()
-                                .map(OperatorMessages::member)
+                                .map(OperatorProtos::member)
                                 .toList())
                         .setLeader(view.leader())
                         .build());
@@ -99,7 +98,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void createMember(CreateMemberRequest request, StreamObserver<Member> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.members().add(incoming.read(), request.getId(), request.getAddress()),
+                incoming -> services.members().add(incoming.read(), request.getId(), request.getAddress()),
                 view -> member(view, request.getId()));
     }
 
@@ -107,7 +106,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void promoteMember(PromoteMemberRequest request, StreamObserver<Member> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.members().promote(incoming.read(), request.getMember()),
+                incoming -> services.members().promote(incoming.read(), request.getMember()),
                 view -> member(view, request.getMember()));
     }
 
@@ -115,7 +114,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void deleteMember(DeleteMemberRequest request, StreamObserver<Empty> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.members().remove(incoming.read(), request.getMember()),
+                incoming -> services.members().remove(incoming.read(), request.getMember()),
                 view -> Empty.getDefaultInstance());
     }
 
@@ -123,7 +122,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
         return view.members().stream()
                 .filter(member -> member.id().equals(id))
                 .findFirst()
-                .map(OperatorMessages::member)
+                .map(OperatorProtos::member)
                 .orElseGet(Member::getDefaultInstance);
     }
 
@@ -131,7 +130,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void transferLeadership(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.cluster().transfer(incoming.read(), request.getMember()),
+                incoming -> services.cluster().transferLeadership(incoming.read(), request.getMember()),
                 leader -> TransferLeadershipResponse.newBuilder()
                         .setLeader(leader)
                         .build());
@@ -141,7 +140,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.time().setBack(incoming.call("")),
+                incoming -> services.time().setBack(incoming.call("")),
                 back -> SetTimeBackResponse.newBuilder()
                         .setTime(Convert.timestamp(back.now()))
                         .setAhead(Durations.fromMillis(back.ahead().toMillis()))
@@ -150,7 +149,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
 
     @Override
     public void getSettings(GetSettingsRequest request, StreamObserver<Settings> to) {
-        Replies.send(to, incoming -> upkeep.retentions().all(incoming.read()), OperatorApi::settings);
+        Replies.send(to, incoming -> services.retention().getAll(incoming.read()), OperatorApi::settings);
     }
 
     @Override
@@ -160,13 +159,13 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                 incoming -> {
                     Call call = incoming.call("");
                     Call read = incoming.read();
-                    return Masks.some(
+                    return UpdateMasks.changedFields(
                                     List.of(KEEP_NAMES_DAYS, RETENTION_DAYS),
                                     request.getUpdateMask(),
                                     request.getSettings())
                             .then(fields -> update(call, fields, request.getSettings()))
-                            .thenCompose(
-                                    done -> done.then(any -> upkeep.retentions().all(read)));
+                            .thenCompose(done ->
+                                    done.then(any -> services.retention().getAll(read)));
                 },
                 OperatorApi::settings);
     }
@@ -174,12 +173,12 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     // Updates each field with its own command. Only the first carries the request id; the rest are idempotent.
     private CompletableFuture<Result<Integer>> update(Call call, List<String> fields, Settings settings) {
         CompletableFuture<Result<Integer>> first = fields.getFirst().equals(RETENTION_DAYS)
-                ? upkeep.retentions().set(call, settings.getRetentionDays())
-                : upkeep.retentions().keepNames(call, settings.getKeepNamesDays());
+                ? services.retention().setHistoryDays(call, settings.getRetentionDays())
+                : services.retention().setNameDays(call, settings.getKeepNamesDays());
         return fields.size() == 1
                 ? first
                 : first.thenCompose(done ->
-                        done.then(any -> update(call.as(""), fields.subList(1, fields.size()), settings)));
+                        done.then(any -> update(call.withRequestId(""), fields.subList(1, fields.size()), settings)));
     }
 
     private static Settings settings(Retention retention) {
@@ -192,19 +191,19 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     @Override
     public void rebuildProjection(RebuildProjectionRequest request, StreamObserver<Empty> to) {
         Replies.send(
-                to, incoming -> upkeep.projections().rebuild(request.getAdopt()), done -> Empty.getDefaultInstance());
+                to, incoming -> services.projections().rebuild(request.getAdopt()), done -> Empty.getDefaultInstance());
     }
 
     @Override
     public void verifyProjection(VerifyProjectionRequest request, StreamObserver<VerifyProjectionResponse> to) {
         Replies.send(
                 to,
-                incoming -> upkeep.projections().verify(request.getWholeHistory()),
+                incoming -> services.projections().verify(request.getWholeHistory()),
                 report -> VerifyProjectionResponse.newBuilder()
                         .setIndex(report.index())
                         .setRows(report.rows())
                         .addAllDifferences(report.differences())
-                        .setMore(report.more())
+                        .setMore(report.omittedDifferences())
                         .build());
     }
 }

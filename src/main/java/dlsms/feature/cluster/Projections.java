@@ -1,9 +1,9 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
-import dlsms.integration.projection.PersonalAudit;
+import dlsms.integration.projection.PersonalAuditRow;
 import dlsms.integration.projection.Projection;
 import dlsms.integration.projection.ProjectionStatus;
 import dlsms.integration.projection.VerificationReport;
@@ -44,7 +44,7 @@ public final class Projections {
 
     /** Returns the projection's status, or empty if the node runs without PostgreSQL. */
     public Optional<ProjectionStatus> status() {
-        return projection.map(known -> known.status(gateway::now));
+        return projection.map(configured -> configured.status(gateway::now));
     }
 
     /**
@@ -53,8 +53,8 @@ public final class Projections {
      * @param adopt whether to rebuild even if the database holds another cluster's rows
      */
     public CompletableFuture<Result<Inputs.Success>> rebuild(boolean adopt) {
-        return with(known -> {
-            known.rebuild(adopt);
+        return withProjection(configured -> {
+            configured.rebuild(adopt);
             return new Inputs.Success();
         });
     }
@@ -66,11 +66,11 @@ public final class Projections {
 
     /** Returns the audit log entries that match the query. */
     public CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
-        return with(known -> known.audit(query));
+        return withProjection(configured -> configured.searchAudit(query));
     }
 
-    public CompletableFuture<Result<PersonalAudit.Rows>> auditOf(UserId user, int rowsMax) {
-        return with(known -> known.auditOf(user, rowsMax));
+    public CompletableFuture<Result<PersonalAuditRow.Rows>> auditOf(UserId user, int rowsMax) {
+        return withProjection(configured -> configured.auditOfUser(user, rowsMax));
     }
 
     /**
@@ -83,19 +83,19 @@ public final class Projections {
         if (!verifications.tryAcquire()) {
             return CompletableFuture.completedFuture(Result.failed(new Failure.Busy("verificationsMax")));
         }
-        return with(known -> known.verify(CATCH_UP_TIMEOUT, wholeHistory))
+        return withProjection(configured -> configured.verify(CATCH_UP_TIMEOUT, wholeHistory))
                 .whenComplete((result, error) -> verifications.release());
     }
 
-    private <R> CompletableFuture<Result<R>> with(Function<Projection, R> work) {
+    private <R> CompletableFuture<Result<R>> withProjection(Function<Projection, R> work) {
         return projection
                 .map(Result::ok)
                 .orElseGet(() -> Result.failed(new Failure.NotNow("this node was started without --postgres")))
-                .then(known -> gateway.runAsync(() -> catchingErrors(() -> work.apply(known))));
+                .then(configured -> gateway.runAsync(() -> runCatchingErrors(() -> work.apply(configured))));
     }
 
     // Runs the work, and reports a PostgreSQL error as a temporary failure rather than as a fault of the node.
-    private <R> Result<R> catchingErrors(Supplier<R> work) {
+    private <R> Result<R> runCatchingErrors(Supplier<R> work) {
         try {
             return new Result.Ok<>(work.get(), gateway.appliedIndex());
         } catch (IllegalStateException | IllegalArgumentException e) {

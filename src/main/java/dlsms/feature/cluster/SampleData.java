@@ -1,9 +1,9 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -47,10 +47,10 @@ final class SampleData {
     private record Area(String branch, String area, int seats, int withPower, int withMonitor) {
 
         /** Returns the commands that add the area's seats. The first seats get the power sockets and monitors. */
-        Stream<SeatCommand.AddSeat> commands() {
+        Stream<LibraryCommand.AddSeat> commands() {
             return Stream.iterate(0, number -> number < seats, number -> number + 1)
                     .map(number ->
-                            new SeatCommand.AddSeat(branch, area, number < withPower, number < withMonitor, false));
+                            new LibraryCommand.AddSeat(branch, area, number < withPower, number < withMonitor, false));
         }
     }
 
@@ -63,56 +63,56 @@ final class SampleData {
      *
      * @param name a stable name that identifies the command across retries
      */
-    record Missing(String name, SeatCommand command) {}
+    record MissingRecord(String name, LibraryCommand command) {}
 
     /**
      * Lists the sample records to add, in order: all of them if the cluster never had a seat or an account, or the
      * remaining ones if an earlier leader began. Records that people later delete or change are not added again.
      */
-    static List<Missing> missing(SeatState state, String passwordHash) {
+    static List<MissingRecord> findMissing(LibraryState state, String passwordHash) {
         int accounts = state.lastIds().user(); // includes erased accounts
-        if (accounts >= NAMES.size() || !isBegunOrEmpty(state, passwordHash)) {
+        if (accounts >= NAMES.size() || !isEmptyOrPartlyLoaded(state, passwordHash)) {
             return List.of();
         }
-        var missing = new ArrayList<Missing>();
-        List<SeatCommand.AddSeat> seats = seats();
+        var missing = new ArrayList<MissingRecord>();
+        List<LibraryCommand.AddSeat> seats = seats();
         for (int number = state.seats().size(); number < seats.size(); number++) {
-            missing.add(new Missing("sample-seat-" + (number + 1), seats.get(number)));
+            missing.add(new MissingRecord("sample-seat-" + (number + 1), seats.get(number)));
         }
         // Count only students, because the first staff account may have been added in the meantime.
         int students =
-                (int) state.users().stream().filter(user -> !user.staff()).count();
+                (int) state.users().stream().filter(user -> !user.isStaff()).count();
         for (int number = students; number < NAMES.size(); number++) {
             String studentId = "S" + (FIRST_NUMBER + number);
-            missing.add(new Missing(
+            missing.add(new MissingRecord(
                     "sample-user-" + studentId,
-                    new SeatCommand.Register(studentId, NAMES.get(number), passwordHash, Role.STUDENT)));
+                    new LibraryCommand.Register(studentId, NAMES.get(number), passwordHash, Role.STUDENT)));
         }
         return missing;
     }
 
-    private static boolean isBegunOrEmpty(SeatState state, String passwordHash) {
+    private static boolean isEmptyOrPartlyLoaded(LibraryState state, String passwordHash) {
         if (state.seats().isEmpty()) {
             return state.lastIds().user() == 0;
         }
         return hasOnlySampleSeats(state)
                 && state.users().stream()
-                        .allMatch(user -> user.staff()
+                        .allMatch(user -> user.isStaff()
                                 || user.isErased()
                                 || user.passwordHash().equals(passwordHash));
     }
 
-    private static List<SeatCommand.AddSeat> seats() {
+    private static List<LibraryCommand.AddSeat> seats() {
         return AREAS.stream().flatMap(Area::commands).toList();
     }
 
     /** Returns whether the existing seats match the sample seats, up to the length of the shorter list. */
-    static boolean hasOnlySampleSeats(SeatState state) {
-        List<Seat> there = List.copyOf(state.seats());
-        List<SeatCommand.AddSeat> sample = seats();
-        for (int number = 0; number < Math.min(there.size(), sample.size()); number++) {
-            Seat seat = there.get(number);
-            var command = new SeatCommand.AddSeat(
+    static boolean hasOnlySampleSeats(LibraryState state) {
+        List<Seat> existing = List.copyOf(state.seats());
+        List<LibraryCommand.AddSeat> sample = seats();
+        for (int number = 0; number < Math.min(existing.size(), sample.size()); number++) {
+            Seat seat = existing.get(number);
+            var command = new LibraryCommand.AddSeat(
                     seat.branch(), seat.area(), seat.power(), seat.monitor(), seat.maintenance());
             if (!command.equals(sample.get(number))) {
                 return false;

@@ -1,13 +1,13 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.LibraryState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,19 +17,19 @@ import java.util.stream.Collectors;
 /** Labels for the sample seats, and floor plans that place them at tables with three seats on each side. */
 final class SamplePlaces {
 
-    private static final int AT_A_SIDE = 3;
-    private static final int IN_A_ROW = 2 * AT_A_SIDE;
+    private static final int SEATS_PER_SIDE = 3;
+    private static final int SEATS_PER_ROW = 2 * SEATS_PER_SIDE;
 
     // Distances in ten-thousandths of the floor plan's size.
     private static final int MARGIN = 900;
-    private static final int APART = 1_300;
-    private static final int AISLE = 700;
+    private static final int SEAT_SPACING = 1_300;
+    private static final int AISLE_WIDTH = 700;
     private static final int TABLE_HEIGHT = 500;
 
     private SamplePlaces() {}
 
     /** Returns the commands that add labels and plans, or none if any place or seat has such details already. */
-    static List<SeatCommand> missing(SeatState state) {
+    static List<LibraryCommand> missingCommands(LibraryState state) {
         boolean isUntouched = state.places().details().all().isEmpty()
                 && state.seats().stream()
                         .allMatch(seat -> seat.label().isEmpty()
@@ -38,8 +38,8 @@ final class SamplePlaces {
             return List.of();
         }
         var areas = state.seats().stream().collect(Collectors.groupingBy(Scope::of, TreeMap::new, Collectors.toList()));
-        List<SeatCommand> missing = new ArrayList<>();
-        List<SeatCommand.SeatRow> rows = new ArrayList<>();
+        List<LibraryCommand> missing = new ArrayList<>();
+        List<LibraryCommand.SeatRow> rows = new ArrayList<>();
         String branch = "";
         int floor = 0;
         for (var area : areas.entrySet()) {
@@ -48,10 +48,10 @@ final class SamplePlaces {
             for (int number = 0; number < area.getValue().size(); number++) {
                 Seat seat = area.getValue().get(number);
                 String label = (char) ('A' + floor) + Integer.toString(number + 1);
-                rows.add(new SeatCommand.SeatRow(
+                rows.add(new LibraryCommand.SeatRow(
                         Optional.of(seat.id()), seat.branch(), seat.area(), change(label, position(number))));
             }
-            missing.add(new SeatCommand.ChangePlace(
+            missing.add(new LibraryCommand.ChangePlace(
                     area.getKey(),
                     new PlaceDetails.Change(
                             Optional.empty(),
@@ -59,7 +59,7 @@ final class SamplePlaces {
                             Optional.empty(),
                             Optional.of(tables(area.getValue().size())))));
         }
-        missing.add(new SeatCommand.ImportSeats(rows));
+        missing.add(new LibraryCommand.ImportSeats(rows));
         return missing;
     }
 
@@ -68,29 +68,31 @@ final class SamplePlaces {
     }
 
     private static SeatDetails.Position position(int number) {
-        int row = number / IN_A_ROW;
-        return new SeatDetails.Position(left(number % IN_A_ROW), top(row));
+        int row = number / SEATS_PER_ROW;
+        return new SeatDetails.Position(left(number % SEATS_PER_ROW), top(row));
     }
 
     private static int left(int place) {
-        return MARGIN + place * APART + (place < AT_A_SIDE ? 0 : AISLE);
+        return MARGIN + place * SEAT_SPACING + (place < SEATS_PER_SIDE ? 0 : AISLE_WIDTH);
     }
 
     /** Returns the y coordinate of a row of seats. Each table has two rows. */
     private static int top(int row) {
-        return MARGIN + row / 2 * (2 * APART + TABLE_HEIGHT + AISLE) + row % 2 * (APART + TABLE_HEIGHT);
+        return MARGIN
+                + row / 2 * (2 * SEAT_SPACING + TABLE_HEIGHT + AISLE_WIDTH)
+                + row % 2 * (SEAT_SPACING + TABLE_HEIGHT);
     }
 
     private static List<PlanShape> tables(int seats) {
         List<PlanShape> tables = new ArrayList<>();
-        for (int first = 0; first < seats; first += 2 * IN_A_ROW) {
-            for (int side = 0; side < IN_A_ROW && first + side < seats; side += AT_A_SIDE) {
-                int middle = top(first / IN_A_ROW) + (APART + TABLE_HEIGHT) / 2;
+        for (int first = 0; first < seats; first += 2 * SEATS_PER_ROW) {
+            for (int side = 0; side < SEATS_PER_ROW && first + side < seats; side += SEATS_PER_SIDE) {
+                int middle = top(first / SEATS_PER_ROW) + (SEAT_SPACING + TABLE_HEIGHT) / 2;
                 tables.add(new PlanShape(
                         PlanShape.Kind.TABLE,
-                        left(side) - APART / 2 + 100,
+                        left(side) - SEAT_SPACING / 2 + 100,
                         middle - TABLE_HEIGHT / 2,
-                        AT_A_SIDE * APART - 200,
+                        SEATS_PER_SIDE * SEAT_SPACING - 200,
                         TABLE_HEIGHT,
                         ""));
             }

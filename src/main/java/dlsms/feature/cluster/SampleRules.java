@@ -1,12 +1,12 @@
 package dlsms.feature.cluster;
 
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.feature.settings.TimeZones;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -27,9 +27,9 @@ import java.util.TreeSet;
 public final class SampleRules {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration NEW = Duration.ofHours(1);
+    private static final Duration NEW_CLUSTER_AGE_MAX = Duration.ofHours(1);
 
-    private static final Map<BookingRule, Integer> EVERYWHERE = Map.of(
+    private static final Map<BookingRule, Integer> LIBRARY_RULES = Map.of(
             BookingRule.MINUTES_MIN, 15,
             BookingRule.OPEN_RESERVATIONS_MAX, 20,
             BookingRule.SEATS_AT_A_TIME_MAX, 1,
@@ -38,7 +38,7 @@ public final class SampleRules {
             BookingRule.OFFER_MINUTES, 10);
 
     /** The rules of the sample branches, which keep the behaviour that clients of the original system expect. */
-    private static final Map<BookingRule, Integer> ORIGINAL_RULES = Map.of(
+    private static final Map<BookingRule, Integer> BRANCH_RULES = Map.of(
             BookingRule.MINUTES_MIN,
             0,
             BookingRule.OPEN_RESERVATIONS_MAX,
@@ -60,12 +60,14 @@ public final class SampleRules {
 
     /** Proposes the missing sample rules if this node is the leader. Must be called periodically. */
     public void proposeMissing() {
-        if (done || !gateway.node().leads() || !gateway.has(Behaviour.BOOKING_RULES)) {
+        if (done || !gateway.node().isLeader() || !gateway.has(Behaviour.BOOKING_RULES)) {
             return;
         }
-        gateway.read(Call.bySystem("", TIMEOUT), this::missing).thenAccept(result -> {
+        gateway.read(Call.bySystem("", TIMEOUT), this::missingCommands).thenAccept(result -> {
             // The Optional is empty while the sample data is still being created.
-            if (result instanceof Result.Ok<Optional<List<SeatCommand>>>(Optional<List<SeatCommand>> missing, var any)
+            if (result
+                            instanceof
+                            Result.Ok<Optional<List<LibraryCommand>>>(Optional<List<LibraryCommand>> missing, var any)
                     && missing.isPresent()) {
                 done = missing.get().isEmpty(); // only once: rules that staff remove later stay removed
                 missing.get()
@@ -75,9 +77,9 @@ public final class SampleRules {
         });
     }
 
-    private Optional<List<SeatCommand>> missing(SeatState state) {
+    private Optional<List<LibraryCommand>> missingCommands(LibraryState state) {
         return state.userByStudentId(SampleData.FIRST_STUDENT_ID)
-                .map(first -> first.created().plus(NEW).isAfter(gateway.now()) && !isDone(state)
+                .map(first -> first.created().plus(NEW_CLUSTER_AGE_MAX).isAfter(gateway.now()) && !isDone(state)
                         ? missingRules(state)
                         : List.of());
     }
@@ -85,27 +87,28 @@ public final class SampleRules {
     /**
      * Returns whether setup is finished: either the time zone (added last) is set, or the seats are not sample seats.
      */
-    private static boolean isDone(SeatState state) {
+    private static boolean isDone(LibraryState state) {
         return state.calendars().get(Scope.ALL).isPresent() || !SampleData.hasOnlySampleSeats(state);
     }
 
-    private List<SeatCommand> missingRules(SeatState state) {
+    private List<LibraryCommand> missingRules(LibraryState state) {
         // library-wide rules last
         var wanted = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder());
-        wanted.put("", EVERYWHERE);
+        wanted.put("", LIBRARY_RULES);
         SampleData.branches().stream()
                 .filter(state.places()::hasBranch)
-                .forEach(branch -> wanted.put(branch, ORIGINAL_RULES));
+                .forEach(branch -> wanted.put(branch, BRANCH_RULES));
         state.rules().all().forEach(set -> wanted.remove(set.scope().branch()));
-        List<SeatCommand> missing = new ArrayList<>(SamplePlaces.missing(state));
+        List<LibraryCommand> missing = new ArrayList<>(SamplePlaces.missingCommands(state));
         wanted.forEach((branch, rules) ->
-                missing.add(new SeatCommand.SetBookingRules(new Scope(branch, ""), new TreeMap<>(rules))));
-        TimeZones.table(ZONE, gateway.now()).ifPresent(zone -> missing.add(inTimeZone(zone)));
+                missing.add(new LibraryCommand.SetBookingRules(new Scope(branch, ""), new TreeMap<>(rules))));
+        TimeZones.offsetTable(ZONE, gateway.now()).ifPresent(zone -> missing.add(timeZoneCommand(zone)));
         return missing;
     }
 
-    private static SeatCommand inTimeZone(ZoneOffsets zone) {
-        var usual = new SeatCommand.UsualHours(Optional.of(zone), new TreeMap<>());
-        return new SeatCommand.SetOpeningHours(Scope.ALL, Optional.of(usual), new TreeMap<>(), new TreeSet<>(), false);
+    private static LibraryCommand timeZoneCommand(ZoneOffsets zone) {
+        var regularHours = new LibraryCommand.UsualHours(Optional.of(zone), new TreeMap<>());
+        return new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.of(regularHours), new TreeMap<>(), new TreeSet<>(), false);
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.value.Level;
-import dlsms.core.statemachine.Disagreement;
+import dlsms.core.model.value.Level;
+import dlsms.core.statemachine.StateDivergence;
 import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.node.NodeView;
 import dlsms.engine.node.StateReport;
@@ -24,48 +24,50 @@ public final class StateComparison {
     private static final Logger LOG = LoggerFactory.getLogger(StateComparison.class);
 
     private final Gateway gateway;
-    private final Supplier<SortedMap<String, StateReport>> others;
-    private final CompletableFuture<Void> unfit;
-    private Optional<Disagreement> told = Optional.empty();
+    private final Supplier<SortedMap<String, StateReport>> peerReports;
+    private final CompletableFuture<Void> fatalError;
+    private Optional<StateDivergence> lastLogged = Optional.empty();
 
     /**
-     * @param others supplies the other nodes' state reports by node name; nodes without a current report are omitted
-     * @param unfit completed exceptionally if this node must stop
+     * @param peerReports supplies the other nodes' state reports by node name; nodes without a current report are
+     *     omitted
+     * @param fatalError completed exceptionally if this node must stop
      */
     public StateComparison(
-            Gateway gateway, Supplier<SortedMap<String, StateReport>> others, CompletableFuture<Void> unfit) {
+            Gateway gateway, Supplier<SortedMap<String, StateReport>> peerReports, CompletableFuture<Void> fatalError) {
         this.gateway = gateway;
-        this.others = others;
-        this.unfit = unfit;
+        this.peerReports = peerReports;
+        this.fatalError = fatalError;
     }
 
     /** Compares the states once. Must be called periodically. */
     public void compareStates() {
-        SortedMap<String, StateReport> reports = others.get();
+        SortedMap<String, StateReport> reports = peerReports.get();
         reports.values().stream()
                 .map(StateReport::level)
                 .filter(level -> level > Level.NEWEST.number())
                 .findFirst()
-                .ifPresent(level -> unfit.completeExceptionally(NodeTooOldException.of(level, Level.NEWEST.number())));
+                .ifPresent(level ->
+                        fatalError.completeExceptionally(NodeTooOldException.of(level, Level.NEWEST.number())));
         List<String> voters = gateway.node().view().members().members().stream()
                 .filter(member -> member.role().equals("voter"))
                 .map(NodeView.MemberView::id)
                 .toList();
-        List<StateReport> told =
+        List<StateReport> voterReports =
                 voters.stream().map(reports::get).filter(Objects::nonNull).toList();
-        handleDisagreement(Disagreement.find(gateway.machine().report().hashes(), told, voters.size()));
+        handleDisagreement(StateDivergence.find(gateway.machine().report().hashes(), voterReports, voters.size()));
     }
 
-    private void handleDisagreement(Optional<Disagreement> found) {
-        if (!found.equals(told)) {
-            told = found;
+    private void handleDisagreement(Optional<StateDivergence> found) {
+        if (!found.equals(lastLogged)) {
+            lastLogged = found;
             found.ifPresent(each -> LOG.error(
                     "event=states-differ node={} index={} outvoted={}",
                     gateway.node().view().self(),
                     each.index(),
                     each.outvoted()));
         }
-        found.filter(Disagreement::outvoted)
-                .ifPresent(each -> unfit.completeExceptionally(new StateDiffersException(each.index())));
+        found.filter(StateDivergence::outvoted)
+                .ifPresent(each -> fatalError.completeExceptionally(new StateDiffersException(each.index())));
     }
 }

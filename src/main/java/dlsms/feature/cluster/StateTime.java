@@ -1,7 +1,7 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -23,10 +23,10 @@ public final class StateTime {
     }
 
     /** The result of a reset: the new time, and how far ahead the state's time was (zero if it was not ahead). */
-    public record SetBack(Instant now, Duration ahead) {}
+    public record ResetResult(Instant now, Duration ahead) {}
 
     /** Sets the state's time back to the time on which a majority of the clocks agree. */
-    public CompletableFuture<Result<SetBack>> setBack(Call call) {
+    public CompletableFuture<Result<ResetResult>> setBack(Call call) {
         return gateway.read(call, state -> gateway.aheadMillis())
                 .thenCompose(result -> result.then(ahead -> {
                     if (!gateway.node().view().clock().agreed().equals("yes")) {
@@ -36,9 +36,9 @@ public final class StateTime {
                     Instant now = gateway.node().clock().instant();
                     return gateway.propose(
                             call,
-                            new SeatCommand.SetTimeBack(now),
+                            new LibraryCommand.SetTimeBack(now),
                             Outcome.Done.class,
-                            done -> new SetBack(now, Duration.ofMillis(ahead)));
+                            done -> new ResetResult(now, Duration.ofMillis(ahead)));
                 }));
     }
 }

@@ -1,10 +1,10 @@
 package dlsms.feature.doctor;
 
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.User;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.OwnIds;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.User;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -20,28 +20,30 @@ final class ClusterChecks {
 
     private ClusterChecks() {}
 
-    static List<Check> of(Gateway gateway) {
+    static List<HealthCheck> of(Gateway gateway) {
         return List.of(
-                Check.local(Topic.NODES, () -> List.of(majority(gateway))),
-                Check.local(Topic.NODES, () -> upgrade(gateway)),
-                Check.local(Topic.KEYS, () -> keys(gateway)),
-                Check.local(Topic.MESSAGES, () -> messages(gateway)));
+                HealthCheck.local(CheckTopic.NODES, () -> List.of(majority(gateway))),
+                HealthCheck.local(CheckTopic.NODES, () -> upgrade(gateway)),
+                HealthCheck.local(CheckTopic.KEYS, () -> keys(gateway)),
+                HealthCheck.local(CheckTopic.MESSAGES, () -> messages(gateway)));
     }
 
     private static Finding majority(Gateway gateway) {
         Voters voters = gateway.voters();
         if (voters.answering() < voters.needed()) {
-            return Topic.NODES.problem(voters.sentence() + ". Nothing can be reserved until you start more nodes.");
+            return CheckTopic.NODES.problem(
+                    voters.sentence() + ". Nothing can be reserved until you start more nodes.");
         }
         return gateway.node()
                 .leader()
-                .map(leader -> Topic.NODES.ok("The leader is " + leader + "."))
-                .orElse(Topic.NODES.problem("There is no leader. If this lasts, check the network between the nodes."));
+                .map(leader -> CheckTopic.NODES.ok("The leader is " + leader + "."))
+                .orElse(CheckTopic.NODES.problem(
+                        "There is no leader. If this lasts, check the network between the nodes."));
     }
 
     private static List<Finding> upgrade(Gateway gateway) {
         return gateway.machine().upgradeHold().held()
-                ? List.of(Topic.NODES.warning(
+                ? List.of(CheckTopic.NODES.warning(
                         "Upgrades are on hold, so new features stay disabled. See 'dlsms upgrade --help'."))
                 : List.of();
     }
@@ -49,13 +51,13 @@ final class ClusterChecks {
     private static List<Finding> keys(Gateway gateway) {
         Instant now = gateway.now();
         Result<List<User>> read = gateway.read(
-                        Call.bySystem("", Check.WAIT_MAX).here(0),
+                        Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
                         state -> state.users().stream()
-                                .filter(user -> OwnIds.isProgram(user.studentId()))
+                                .filter(user -> MachineAccountIds.isProgram(user.studentId()))
                                 .toList())
                 .join();
         if (!(read instanceof Result.Ok<List<User>>(List<User> programs, var _))) {
-            return List.of(Topic.KEYS.warning("The node is too busy to read the keys. Try again."));
+            return List.of(CheckTopic.KEYS.warning("The node is too busy to read the keys. Try again."));
         }
         return KeyFindings.of(programs, now);
     }
@@ -63,31 +65,33 @@ final class ClusterChecks {
     private static List<Finding> messages(Gateway gateway) {
         record Queue(List<QueuedMessage> messages, List<Webhook> webhooks) {}
         Result<Queue> read = gateway.read(
-                        Call.bySystem("", Check.WAIT_MAX).here(0),
+                        Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
                         state -> new Queue(
                                 List.copyOf(state.messages().all()),
                                 state.messages().webhooks()))
                 .join();
         return read instanceof Result.Ok<Queue>(Queue queue, var _)
                 ? messages(queue.messages(), queue.webhooks())
-                : List.of(Topic.MESSAGES.warning("The node is too busy to read the queue. Try again."));
+                : List.of(CheckTopic.MESSAGES.warning("The node is too busy to read the queue. Try again."));
     }
 
     /** A failed attempt is only a warning, because one full mailbox or unreachable phone causes it. */
     static List<Finding> messages(List<QueuedMessage> queue, List<Webhook> webhooks) {
         var found = new ArrayList<Finding>();
         webhooks.stream()
-                .filter(webhook -> !webhook.isOn())
-                .forEach(webhook -> found.add(Topic.MESSAGES.problem("The webhook " + webhook.name()
+                .filter(webhook -> !webhook.isEnabled())
+                .forEach(webhook -> found.add(CheckTopic.MESSAGES.problem("The webhook " + webhook.name()
                         + " is disabled. Add it again when its receiver works. Reason: " + webhook.problem())));
         queue.stream()
                 .filter(message -> !message.problem().isEmpty())
                 .collect(Collectors.groupingBy(QueuedMessage::channel, TreeMap::new, Collectors.toList()))
                 .forEach((channel, failed) ->
-                        found.add(Topic.MESSAGES.warning(name(channel) + " waiting for another attempt: "
+                        found.add(CheckTopic.MESSAGES.warning(name(channel) + " waiting for another attempt: "
                                 + failed.size() + ". 'dlsms message list' shows the reasons, such as: "
                                 + failed.getLast().problem())));
-        return found.isEmpty() ? List.of(Topic.MESSAGES.ok("No message is waiting after a failed attempt.")) : found;
+        return found.isEmpty()
+                ? List.of(CheckTopic.MESSAGES.ok("No message is waiting after a failed attempt."))
+                : found;
     }
 
     private static String name(MessageChannel channel) {

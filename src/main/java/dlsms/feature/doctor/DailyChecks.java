@@ -20,9 +20,9 @@ public final class DailyChecks {
 
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration WHILE_HEALTHY = Duration.ofDays(1);
-    private static final Duration WHILE_UNHEALTHY = Duration.ofHours(1);
-    private static final Duration AFTER_FAILED_EMAIL = Duration.ofHours(1);
+    private static final Duration HEALTHY_INTERVAL = Duration.ofDays(1);
+    private static final Duration UNHEALTHY_INTERVAL = Duration.ofHours(1);
+    private static final Duration EMAIL_RETRY_DELAY = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(DailyChecks.class);
 
@@ -33,9 +33,9 @@ public final class DailyChecks {
     private final Optional<Operator> operator;
     private boolean hasRun;
     /** The keys of the last diagnosis, while one of its findings awaits confirmation. */
-    private Set<String> toConfirm = Set.of();
+    private Set<String> unconfirmedKeys = Set.of();
 
-    private Instant emailFailed = Instant.EPOCH;
+    private Instant emailFailedAt = Instant.EPOCH;
 
     /** The cluster as this node sees it. The methods block. */
     public interface Cluster {
@@ -43,12 +43,12 @@ public final class DailyChecks {
         Diagnosis diagnose();
 
         /** Returns the records of the other members that answer, by name. */
-        SortedMap<String, Health> peerRecords();
+        SortedMap<String, Health> peerHealth();
 
         boolean isMember();
 
         /** Returns whether the cluster's level allows the file in the data folder. */
-        boolean allowsFile();
+        boolean allowsHealthFile();
     }
 
     /** The recipient of the findings. */
@@ -70,23 +70,23 @@ public final class DailyChecks {
     }
 
     public void runIfDue(Instant now) {
-        SortedMap<String, Health> peers = cluster.peerRecords();
+        SortedMap<String, Health> peers = cluster.peerHealth();
         peers.values().forEach(record -> history.merge(record, now));
-        if (!cluster.isMember() || !hasTurn(peers) || isWaitingToRetry(now)) {
+        if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
             // The next turn of this node begins with a diagnosis, because a node or an email has then failed.
             hasRun = false;
-            toConfirm = Set.of();
+            unconfirmedKeys = Set.of();
         } else if (isDue(now)) {
             run(now);
         }
         history.setCanSend(operator.isPresent() && !isWaitingToRetry(now));
-        if (cluster.allowsFile()) {
+        if (cluster.allowsHealthFile()) {
             file.writeIfChanged(history.current());
         }
     }
 
     /** If no node can send, the first one still diagnoses the cluster for the staff's pages. */
-    private boolean hasTurn(SortedMap<String, Health> peers) {
+    private boolean isResponsible(SortedMap<String, Health> peers) {
         SortedMap<String, Health> earlier = peers.headMap(self);
         return history.current().canSend()
                 ? earlier.values().stream().noneMatch(Health::canSend)
@@ -95,14 +95,14 @@ public final class DailyChecks {
 
     /** Uses the absolute difference, because the clock may have been set back. */
     private boolean isWaitingToRetry(Instant now) {
-        return Duration.between(emailFailed, now).abs().compareTo(AFTER_FAILED_EMAIL) < 0;
+        return Duration.between(emailFailedAt, now).abs().compareTo(EMAIL_RETRY_DELAY) < 0;
     }
 
     private boolean isDue(Instant now) {
-        Duration pause = history.current().hasProblem() ? WHILE_UNHEALTHY : WHILE_HEALTHY;
+        Duration interval = history.current().hasProblem() ? UNHEALTHY_INTERVAL : HEALTHY_INTERVAL;
         return !hasRun
-                || !toConfirm.isEmpty()
-                || history.current().scheduledAge(now).compareTo(pause) >= 0;
+                || !unconfirmedKeys.isEmpty()
+                || history.current().scheduledAge(now).compareTo(interval) >= 0;
     }
 
     private void run(Instant now) {
@@ -110,28 +110,28 @@ public final class DailyChecks {
         if (Thread.currentThread().isInterrupted()) {
             return; // this node is stopping, which makes checks fail
         }
-        var found = new NewFindings(diagnosis, history.current().reported());
+        var found = new NewFindings(diagnosis, history.current().reportedKeys());
         hasRun = true;
         // A new finding is checked again at the next call, because a node may only be restarting.
-        boolean isFirstLook = toConfirm.isEmpty();
-        NewFindings confirmed = found.confirmedBy(toConfirm);
-        toConfirm = confirmed.lines().equals(found.lines()) ? Set.of() : found.currentKeys();
-        if (isFirstLook && !toConfirm.isEmpty()) {
+        boolean isFirstCheck = unconfirmedKeys.isEmpty();
+        NewFindings confirmed = found.confirmedBy(unconfirmedKeys);
+        unconfirmedKeys = confirmed.lines().equals(found.lines()) ? Set.of() : found.currentKeys();
+        if (isFirstCheck && !unconfirmedKeys.isEmpty()) {
             return;
         }
-        history.diagnosed(diagnosis, now);
-        SortedSet<String> reported = found.remaining();
+        history.recordDiagnosis(diagnosis, now);
+        SortedSet<String> reported = found.stillReportedKeys();
         if (!confirmed.lines().isEmpty() && operator.isPresent()) {
-            Optional<String> failure = operator.get().email(confirmed.subject(), confirmed.text(self));
+            Optional<String> failure = operator.get().email(confirmed.subject(), confirmed.paragraphs(self));
             if (failure.isPresent()) {
                 LOG.warn("event=operator-email-failed why=\"{}\"", failure.get());
-                emailFailed = now;
+                emailFailedAt = now;
                 hasRun = false;
             } else {
                 reported.addAll(confirmed.keysOfLines());
             }
         }
-        history.reported(reported, now);
+        history.recordReported(reported, now);
         LOG.info(
                 "event=health-checked findings={} new={}",
                 found.currentKeys().size(),

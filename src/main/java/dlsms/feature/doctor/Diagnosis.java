@@ -12,36 +12,36 @@ import java.util.stream.Collectors;
 public record Diagnosis(List<Line> lines) {
 
     /** One node is enough for each of these topics, so they are missing only if no node reports on them. */
-    private static final List<Finding> IF_UNREPORTED = List.of(
-            Topic.BACKUPS.warning(
+    private static final List<Finding> DEFAULT_FINDINGS = List.of(
+            CheckTopic.BACKUPS.warning(
                     "No node reports a backup. Enable dlsms-backup.timer or the backup service of compose,"
                             + " and check that the node's --backups names its folder."),
-            Topic.CERTIFICATES.off("No certificate is monitored. See --tls and --front-certificate."));
+            CheckTopic.CERTIFICATES.off("No certificate is monitored. See --tls and --front-certificate."));
 
     /** @param nodes empty if the finding concerns the cluster as a whole */
     public record Line(Finding finding, List<String> nodes) {}
 
-    static Diagnosis of(List<Finding> ofCluster, SortedMap<String, List<Finding>> byNode) {
+    static Diagnosis of(List<Finding> clusterFindings, SortedMap<String, List<Finding>> byNode) {
         var nodes = new LinkedHashMap<Finding, List<String>>();
-        ofCluster.forEach(finding -> nodes.put(finding, new ArrayList<>()));
+        clusterFindings.forEach(finding -> nodes.put(finding, new ArrayList<>()));
         byNode.forEach((node, findings) -> findings.forEach(finding ->
                 nodes.computeIfAbsent(finding, first -> new ArrayList<>()).add(node)));
-        Set<Topic> inUse = nodes.keySet().stream()
+        Set<CheckTopic> inUse = nodes.keySet().stream()
                 .filter(finding -> finding.severity() != Finding.Severity.OFF)
                 .map(Finding::topic)
                 .collect(Collectors.toSet());
-        IF_UNREPORTED.stream()
+        DEFAULT_FINDINGS.stream()
                 .filter(finding -> !inUse.contains(finding.topic()))
                 .forEach(finding -> nodes.put(finding, List.of()));
         return new Diagnosis(nodes.entrySet().stream()
-                .map(each -> new Line(comparedWithOtherNodes(each.getKey(), inUse), each.getValue()))
+                .map(each -> new Line(flagInconsistentConfig(each.getKey(), inUse), each.getValue()))
                 .sorted(Comparator.comparing(
                         Line::finding, Comparator.comparing(Finding::topic).thenComparing(Finding::severity)))
                 .toList());
     }
 
     /** A feature that only some nodes have stops working when another node leads or takes the call. */
-    private static Finding comparedWithOtherNodes(Finding finding, Set<Topic> inUse) {
+    private static Finding flagInconsistentConfig(Finding finding, Set<CheckTopic> inUse) {
         return finding.severity() == Finding.Severity.OFF && inUse.contains(finding.topic())
                 ? finding.topic().problem(finding.text() + " Other nodes use it, so give all nodes the same options.")
                 : finding;

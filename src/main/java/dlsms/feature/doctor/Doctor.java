@@ -14,16 +14,16 @@ import java.util.function.Supplier;
 /** Collects the health checks of all nodes. Each node runs its own, with its own files and network. Thread-safe. */
 public final class Doctor {
 
-    private static final Duration PEER_WAIT = Check.WAIT_MAX.plusSeconds(2);
+    private static final Duration PEER_TIMEOUT = HealthCheck.TIMEOUT.plusSeconds(2);
 
-    static final Finding SILENT = Topic.NODES.problem(
+    static final Finding NODE_UNREACHABLE = CheckTopic.NODES.problem(
             "The node doesn't answer. Read its log and start it. If it is running, check its peer port.");
-    private static final Finding OLDER =
-            Topic.NODES.warning("The node runs a release without these checks. Finish the upgrade.");
+    private static final Finding NODE_OUTDATED =
+            CheckTopic.NODES.warning("The node runs a release without these checks. Finish the upgrade.");
 
     private final Gateway gateway;
-    private final List<Check> nodeChecks;
-    private final List<Check> clusterChecks;
+    private final List<HealthCheck> nodeChecks;
+    private final List<HealthCheck> clusterChecks;
     private final Peers peers;
     private final HealthHistory history = new HealthHistory();
 
@@ -34,7 +34,7 @@ public final class Doctor {
         CompletableFuture<Optional<byte[]>> diagnose(String peer, Duration timeout);
     }
 
-    public Doctor(Gateway gateway, List<Check> nodeChecks, Peers peers) {
+    public Doctor(Gateway gateway, List<HealthCheck> nodeChecks, Peers peers) {
         this.gateway = gateway;
         this.nodeChecks = List.copyOf(nodeChecks);
         this.clusterChecks = ClusterChecks.of(gateway);
@@ -47,7 +47,7 @@ public final class Doctor {
 
     /** Returns what this node knows of the daily checks, for a peer. */
     public byte[] encodedHealth() {
-        return DoctorMessages.encodeHealth(history.current());
+        return DoctorProtos.encodeHealth(history.current());
     }
 
     CompletableFuture<Result<Diagnosis>> latest() {
@@ -59,7 +59,7 @@ public final class Doctor {
         Supplier<Diagnosis> running = start();
         return gateway.runAsync(() -> {
             Diagnosis diagnosis = running.get();
-            history.diagnosed(diagnosis, Instant.now());
+            history.recordDiagnosis(diagnosis, Instant.now());
             return Result.ok(diagnosis);
         });
     }
@@ -69,28 +69,28 @@ public final class Doctor {
         NodeView view = gateway.node().view();
         var running = new TreeMap<String, CompletableFuture<List<Finding>>>();
         running.put(view.self(), run(nodeChecks));
-        view.members().members().forEach(member -> running.computeIfAbsent(member.id(), this::ask));
+        view.members().members().forEach(member -> running.computeIfAbsent(member.id(), this::diagnosePeer));
         return () -> {
-            List<Finding> ofCluster = run(clusterChecks).join();
+            List<Finding> clusterFindings = run(clusterChecks).join();
             var byNode = new TreeMap<String, List<Finding>>();
             running.forEach((node, findings) -> byNode.put(node, findings.join()));
-            return Diagnosis.of(ofCluster, byNode);
+            return Diagnosis.of(clusterFindings, byNode);
         };
     }
 
     /** Runs this node's checks for a peer. */
     public CompletableFuture<byte[]> encodedNodeFindings() {
-        return run(nodeChecks).thenApply(DoctorMessages::encode);
+        return run(nodeChecks).thenApply(DoctorProtos::encode);
     }
 
-    private CompletableFuture<List<Finding>> ask(String peer) {
-        return peers.diagnose(peer, PEER_WAIT)
-                .thenApply(encoded -> encoded.map(DoctorMessages::decode).orElse(List.of(OLDER)))
-                .exceptionally(error -> List.of(SILENT));
+    private CompletableFuture<List<Finding>> diagnosePeer(String peer) {
+        return peers.diagnose(peer, PEER_TIMEOUT)
+                .thenApply(encoded -> encoded.map(DoctorProtos::decode).orElse(List.of(NODE_OUTDATED)))
+                .exceptionally(error -> List.of(NODE_UNREACHABLE));
     }
 
-    private static CompletableFuture<List<Finding>> run(List<Check> checks) {
-        var running = checks.stream().map(Check::run).toList();
+    private static CompletableFuture<List<Finding>> run(List<HealthCheck> checks) {
+        var running = checks.stream().map(HealthCheck::run).toList();
         return CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done ->
                         running.stream().flatMap(each -> each.join().stream()).toList());

@@ -17,6 +17,6 @@ public final class DoctorApi extends DoctorServiceGrpc.DoctorServiceImplBase {
     @Override
     public void getDiagnosis(GetDiagnosisRequest request, StreamObserver<dlsms.wire.v1.Diagnosis> to) {
         Replies.send(
-                to, incoming -> request.getLatest() ? doctor.latest() : doctor.diagnose(), DoctorMessages::diagnosis);
+                to, incoming -> request.getLatest() ? doctor.latest() : doctor.diagnose(), DoctorProtos::diagnosis);
     }
 }

@@ -5,7 +5,7 @@ package dlsms.feature.doctor;
  *
  * @param text what was found and what to do. It doesn't name the node, so that equal findings can be merged
  */
-public record Finding(Topic topic, Severity severity, String text) {
+public record Finding(CheckTopic topic, Severity severity, String text) {
 
     /** The severities, the worst first. */
     public enum Severity {

@@ -7,27 +7,32 @@ import java.util.List;
 /**
  * The latest diagnosis, and what the operator has been told.
  *
- * @param diagnosed the time of the diagnosis, whether it was scheduled or somebody asked for it
- * @param reported the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduled}
- * @param scheduled the time of the latest scheduled diagnosis
+ * @param diagnosedAt the time of the diagnosis, whether it was scheduled or somebody asked for it
+ * @param reportedKeys the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduled}
+ * @param scheduledAt the time of the latest scheduled diagnosis
  * @param canSend whether the node that holds this record has the operator's address, and no email has failed lately
  */
 public record Health(
-        Diagnosis diagnosis, Instant diagnosed, List<String> reported, Instant scheduled, boolean canSend) {
+        Diagnosis diagnosis, Instant diagnosedAt, List<String> reportedKeys, Instant scheduledAt, boolean canSend) {
 
     static final Health UNKNOWN = new Health(new Diagnosis(List.of()), Instant.EPOCH, List.of(), Instant.EPOCH, false);
 
-    private static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofMinutes(10);
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
 
     /** Combines the newer diagnosis with the newer reported findings. */
-    Health merged(Health other, Instant now) {
-        Health seen = age(other.diagnosed, now).compareTo(age(diagnosed, now)) < 0 ? other : this;
-        Health told = other.scheduledAge(now).compareTo(scheduledAge(now)) < 0 ? other : this;
-        return new Health(seen.diagnosis, seen.diagnosed, told.reported, told.scheduled, canSend);
+    Health merge(Health other, Instant now) {
+        Health newerDiagnosis = age(other.diagnosedAt, now).compareTo(age(diagnosedAt, now)) < 0 ? other : this;
+        Health newerReport = other.scheduledAge(now).compareTo(scheduledAge(now)) < 0 ? other : this;
+        return new Health(
+                newerDiagnosis.diagnosis,
+                newerDiagnosis.diagnosedAt,
+                newerReport.reportedKeys,
+                newerReport.scheduledAt,
+                canSend);
     }
 
     Duration scheduledAge(Instant now) {
-        return age(scheduled, now);
+        return age(scheduledAt, now);
     }
 
     boolean hasProblem() {
@@ -36,6 +41,6 @@ public record Health(
 
     /** A time in the future counts as the oldest, so that a wrong clock can't suspend the checks. */
     private static Duration age(Instant time, Instant now) {
-        return Duration.between(time.isAfter(now.plus(CLOCK_DIFFERENCE_MAX)) ? Instant.EPOCH : time, now);
+        return Duration.between(time.isAfter(now.plus(CLOCK_SKEW_MAX)) ? Instant.EPOCH : time, now);
     }
 }

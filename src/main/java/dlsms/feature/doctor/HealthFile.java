@@ -14,7 +14,7 @@ final class HealthFile {
     private static final Logger LOG = LoggerFactory.getLogger(HealthFile.class);
 
     private final Path file;
-    private Health written = Health.UNKNOWN;
+    private Health lastWritten = Health.UNKNOWN;
 
     HealthFile(Path dataFolder) {
         this.file = dataFolder.resolve(NAME);
@@ -23,28 +23,28 @@ final class HealthFile {
     Health read() {
         try {
             if (Files.exists(file)) {
-                written = DoctorMessages.decodeHealth(Files.readAllBytes(file));
+                lastWritten = DoctorProtos.decodeHealth(Files.readAllBytes(file));
             }
         } catch (IOException | IllegalArgumentException e) {
-            failed(e);
+            logFailure(e);
         }
-        return written;
+        return lastWritten;
     }
 
     void writeIfChanged(Health record) {
-        if (record.equals(written)) {
+        if (record.equals(lastWritten)) {
             return;
         }
-        written = record;
+        lastWritten = record;
         try {
-            Path fresh = Files.write(file.resolveSibling(NAME + ".new"), DoctorMessages.encodeHealth(record));
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Path temporary = Files.write(file.resolveSibling(NAME + ".new"), DoctorProtos.encodeHealth(record));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            failed(e);
+            logFailure(e);
         }
     }
 
-    private void failed(Exception why) {
-        LOG.warn("event=health-file-failed file={} why=\"{}\"", file, why.toString());
+    private void logFailure(Exception cause) {
+        LOG.warn("event=health-file-failed file={} why=\"{}\"", file, cause.toString());
     }
 }

@@ -16,20 +16,20 @@ public final class HealthHistory {
         return current;
     }
 
-    synchronized void diagnosed(Diagnosis diagnosis, Instant now) {
-        current = new Health(diagnosis, now, current.reported(), current.scheduled(), current.canSend());
+    synchronized void recordDiagnosis(Diagnosis diagnosis, Instant now) {
+        current = new Health(diagnosis, now, current.reportedKeys(), current.scheduledAt(), current.canSend());
     }
 
-    synchronized void reported(Collection<String> keys, Instant now) {
-        current = new Health(current.diagnosis(), current.diagnosed(), List.copyOf(keys), now, current.canSend());
+    synchronized void recordReported(Collection<String> keys, Instant now) {
+        current = new Health(current.diagnosis(), current.diagnosedAt(), List.copyOf(keys), now, current.canSend());
     }
 
     synchronized void setCanSend(boolean canSend) {
-        current =
-                new Health(current.diagnosis(), current.diagnosed(), current.reported(), current.scheduled(), canSend);
+        current = new Health(
+                current.diagnosis(), current.diagnosedAt(), current.reportedKeys(), current.scheduledAt(), canSend);
     }
 
     synchronized void merge(Health other, Instant now) {
-        current = current.merged(other, now);
+        current = current.merge(other, now);
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.feature.doctor;
 
-import dlsms.core.seat.IssuedKey;
-import dlsms.core.seat.User;
+import dlsms.core.model.IssuedKey;
+import dlsms.core.model.User;
 import dlsms.integration.language.ShortList;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +15,8 @@ import java.util.TreeMap;
 /** Finds the programs and devices whose last key has expired, or expires soon or at an unknown time. */
 final class KeyFindings {
 
-    private static final Duration WARNING_BEFORE = Duration.ofDays(30);
-    private static final Duration PROBLEM_BEFORE = Duration.ofDays(7);
+    private static final Duration WARNING_LEAD_TIME = Duration.ofDays(30);
+    private static final Duration PROBLEM_LEAD_TIME = Duration.ofDays(7);
     private static final int NAMES_MAX = 20;
 
     private KeyFindings() {}
@@ -26,40 +26,45 @@ final class KeyFindings {
         var expired = new TreeMap<LocalDate, List<String>>();
         var expiring = new TreeMap<LocalDate, List<String>>();
         programs.forEach(program -> program.security().keys().stream()
-                .max(Comparator.comparing(IssuedKey::until))
-                .filter(key -> isEnding(key, now))
-                .ifPresent(key -> (now.isBefore(key.until()) ? expiring : expired)
-                        .computeIfAbsent(day(key.until()), first -> new ArrayList<>())
+                .max(Comparator.comparing(IssuedKey::expiresAt))
+                .filter(key -> isExpiring(key, now))
+                .ifPresent(key -> (now.isBefore(key.expiresAt()) ? expiring : expired)
+                        .computeIfAbsent(day(key.expiresAt()), first -> new ArrayList<>())
                         .add(program.studentId())));
         var found = new ArrayList<Finding>();
-        expired.forEach(
-                (end, accounts) -> found.add(Topic.KEYS.problem("Keys expired on " + end + ": " + advice(accounts))));
+        expired.forEach((end, accounts) ->
+                found.add(CheckTopic.KEYS.problem("Keys expired on " + end + ": " + advice(accounts))));
         expiring.forEach((end, accounts) -> found.add(finding(end, accounts, now)));
         List<String> unrecorded = programs.stream()
                 .filter(KeyFindings::hasOnlyUnrecordedKeys)
                 .map(User::studentId)
                 .toList();
         if (!unrecorded.isEmpty()) {
-            found.add(Topic.KEYS.warning("Keys from before level 4 expire without warning: " + advice(unrecorded)));
+            found.add(
+                    CheckTopic.KEYS.warning("Keys from before level 4 expire without warning: " + advice(unrecorded)));
         }
-        return found.isEmpty() ? List.of(Topic.KEYS.ok("No key of a program or device needs to be replaced.")) : found;
+        return found.isEmpty()
+                ? List.of(CheckTopic.KEYS.ok("No key of a program or device needs to be replaced."))
+                : found;
     }
 
     /** An account is created with its first key. A sign-out revokes all keys, and deletes their records. */
     private static boolean hasOnlyUnrecordedKeys(User program) {
         return program.security().keys().isEmpty()
-                && program.standing().signedOut().isEmpty();
+                && program.details().signedOutTime().isEmpty();
     }
 
     /** Ignores keys whose whole lifetime is shorter than the warning period, because they are meant to expire. */
-    private static boolean isEnding(IssuedKey key, Instant now) {
-        return key.until().isBefore(now.plus(WARNING_BEFORE))
-                && key.until().isAfter(key.created().plus(WARNING_BEFORE));
+    private static boolean isExpiring(IssuedKey key, Instant now) {
+        return key.expiresAt().isBefore(now.plus(WARNING_LEAD_TIME))
+                && key.expiresAt().isAfter(key.created().plus(WARNING_LEAD_TIME));
     }
 
     private static Finding finding(LocalDate end, List<String> accounts, Instant now) {
         String text = "Keys expire on " + end + ": " + advice(accounts);
-        return end.isAfter(day(now.plus(PROBLEM_BEFORE))) ? Topic.KEYS.warning(text) : Topic.KEYS.problem(text);
+        return end.isAfter(day(now.plus(PROBLEM_LEAD_TIME)))
+                ? CheckTopic.KEYS.warning(text)
+                : CheckTopic.KEYS.problem(text);
     }
 
     private static String advice(List<String> accounts) {

@@ -1,6 +1,6 @@
 package dlsms.feature.doctor;
 
-import dlsms.core.seat.value.Behaviour;
+import dlsms.core.model.value.Behaviour;
 import dlsms.engine.node.NodeView;
 import dlsms.service.Gateway;
 import java.time.Duration;
@@ -25,16 +25,16 @@ public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implement
     }
 
     @Override
-    public SortedMap<String, Health> peerRecords() {
+    public SortedMap<String, Health> peerHealth() {
         NodeView view = gateway.node().view();
         var answers = new TreeMap<String, CompletableFuture<Optional<byte[]>>>();
         view.members().members().stream()
                 .filter(member -> !member.id().equals(view.self()))
-                .forEach(member -> answers.put(member.id(), peers.readHealth(member.id(), Check.WAIT_MAX)));
+                .forEach(member -> answers.put(member.id(), peers.readHealth(member.id(), HealthCheck.TIMEOUT)));
         var records = new TreeMap<String, Health>();
         answers.forEach((peer, answer) -> answer.exceptionally(silent -> Optional.empty())
                 .join()
-                .ifPresent(each -> records.put(peer, DoctorMessages.decodeHealth(each))));
+                .ifPresent(each -> records.put(peer, DoctorProtos.decodeHealth(each))));
         return records;
     }
 
@@ -45,7 +45,7 @@ public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implement
     }
 
     @Override
-    public boolean allowsFile() {
+    public boolean allowsHealthFile() {
         return gateway.has(Behaviour.HEALTH_FILE);
     }
 }

@@ -15,7 +15,7 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
     private static final Pattern MEASUREMENT = Pattern.compile("\\b\\d+(?= (MiB|s|seconds?|minutes?|hours?|days?)\\b)");
 
     List<Diagnosis.Line> lines() {
-        return needingAttention()
+        return emailedLines()
                 .filter(line -> !keys(line).allMatch(reported::contains))
                 .toList();
     }
@@ -34,29 +34,30 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
     }
 
     /** Returns the reported keys that still apply. Nothing is known of a silent node, so its keys stay. */
-    SortedSet<String> remaining() {
+    SortedSet<String> stillReportedKeys() {
         SortedSet<String> current = currentKeys();
-        List<String> silent = diagnosis.lines().stream()
-                .filter(line -> line.finding().equals(Doctor.SILENT))
+        List<String> unreachable = diagnosis.lines().stream()
+                .filter(line -> line.finding().equals(Doctor.NODE_UNREACHABLE))
                 .flatMap(line -> line.nodes().stream())
                 .toList();
         var keys = new TreeSet<>(reported);
-        keys.removeIf(key -> !current.contains(key) && silent.stream().noneMatch(node -> key.startsWith(node + " ")));
+        keys.removeIf(
+                key -> !current.contains(key) && unreachable.stream().noneMatch(node -> key.startsWith(node + " ")));
         return keys;
     }
 
     SortedSet<String> currentKeys() {
-        return new TreeSet<>(needingAttention().flatMap(NewFindings::keys).toList());
+        return new TreeSet<>(emailedLines().flatMap(NewFindings::keys).toList());
     }
 
-    private Stream<Diagnosis.Line> needingAttention() {
+    private Stream<Diagnosis.Line> emailedLines() {
         return diagnosis.lines().stream().filter(line -> isEmailed(line.finding()));
     }
 
     /** Warnings about messages come and go with each student's full mailbox or unreachable phone. */
     private static boolean isEmailed(Finding finding) {
         return finding.severity() == Finding.Severity.PROBLEM
-                || finding.severity() == Finding.Severity.WARNING && finding.topic() != Topic.MESSAGES;
+                || finding.severity() == Finding.Severity.WARNING && finding.topic() != CheckTopic.MESSAGES;
     }
 
     /** Identifies a finding on each node. Measurements and quoted reasons vary, so they are left out. */
@@ -65,7 +66,7 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
         // The first clause of a finding about sign-in only names the service.
         List<String> clauses = CLAUSE_END
                 .splitAsStream(finding.text())
-                .limit(finding.topic() == Topic.SIGN_IN ? 2 : 1)
+                .limit(finding.topic() == CheckTopic.SIGN_IN ? 2 : 1)
                 .toList();
         String clause = MEASUREMENT.matcher(String.join(" ", clauses)).replaceAll("");
         return (line.nodes().isEmpty() ? Stream.of("") : line.nodes().stream())
@@ -75,21 +76,21 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
     String subject() {
         boolean hasProblem = lines().stream().anyMatch(line -> line.finding().severity() == Finding.Severity.PROBLEM);
         List<String> topics = lines().stream()
-                .map(line -> DoctorMessages.word(line.finding().topic()))
+                .map(line -> DoctorProtos.wireName(line.finding().topic()))
                 .distinct()
                 .toList();
         return "DL-SMS " + (hasProblem ? "problem" : "warning") + ": " + String.join(", ", topics);
     }
 
     /** Returns the paragraphs of the email. */
-    List<String> text(String sender) {
+    List<String> paragraphs(String sender) {
         var text = new ArrayList<String>();
         for (Diagnosis.Line line : lines()) {
             Finding finding = line.finding();
             text.add(
                     "\n" + finding.severity() + (line.nodes().isEmpty() ? "" : " on " + String.join(", ", line.nodes()))
                             + ": " + finding.text().replaceAll("\\p{Cc}", " ") + "\nSee "
-                            + finding.topic().manual());
+                            + finding.topic().manualPath());
         }
         text.add("\nThe node " + sender + " sends each finding once. 'dlsms doctor' shows all current findings.");
         return text;

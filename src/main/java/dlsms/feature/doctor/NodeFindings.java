@@ -31,31 +31,31 @@ public final class NodeFindings {
     /** @param health as in {@link NodeView.DiskView} */
     public static Finding disk(String health, long freeBytes) {
         if (health.equals("sick")) {
-            return Topic.DISK.problem("A write failed or was too slow. If this recurs, replace the disk.");
+            return CheckTopic.DISK.problem("A write failed or was too slow. If this recurs, replace the disk.");
         }
         if (health.equals("full")) {
-            return Topic.DISK.problem("The disk is full, so the node accepts no writes. Free up space.");
+            return CheckTopic.DISK.problem("The disk is full, so the node accepts no writes. Free up space.");
         }
         return freeBytes < FREE_BYTES_MIN
-                ? Topic.DISK.problem("Only " + (freeBytes >> 20) + " MiB are free. Free up space.")
-                : Topic.DISK.ok(freeBytes / GIBIBYTE + " GiB are free.");
+                ? CheckTopic.DISK.problem("Only " + (freeBytes >> 20) + " MiB are free. Free up space.")
+                : CheckTopic.DISK.ok(freeBytes / GIBIBYTE + " GiB are free.");
     }
 
     public static Finding clock(NodeView.ClockView clock, long stateAheadMillis) {
         if (clock.agreed().equals("apart")) {
-            return Topic.CLOCKS.problem("No majority of the clocks agrees. Synchronize all servers with NTP.");
+            return CheckTopic.CLOCKS.problem("No majority of the clocks agrees. Synchronize all servers with NTP.");
         }
-        if (Math.abs(clock.offMicros()) > CLOCK_OFFSET_MICROS_MAX) {
-            return Topic.CLOCKS.problem("The clock is " + Math.abs(clock.offMicros()) / 1_000_000
-                    + (clock.offMicros() > 0 ? " s fast." : " s slow.") + " Synchronize it with NTP.");
+        if (Math.abs(clock.offsetMicros()) > CLOCK_OFFSET_MICROS_MAX) {
+            return CheckTopic.CLOCKS.problem("The clock is " + Math.abs(clock.offsetMicros()) / 1_000_000
+                    + (clock.offsetMicros() > 0 ? " s fast." : " s slow.") + " Synchronize it with NTP.");
         }
         if (stateAheadMillis > STATE_AHEAD_MILLIS_MAX) {
-            return Topic.CLOCKS.problem(
+            return CheckTopic.CLOCKS.problem(
                     "The cluster's time is in the future. Correct the clocks, then run 'dlsms clock set-back'.");
         }
         return clock.agreed().equals("yes")
-                ? Topic.CLOCKS.ok("The clock agrees with the cluster's time.")
-                : Topic.CLOCKS.warning("Too few nodes answer to compare the clocks. Start the others.");
+                ? CheckTopic.CLOCKS.ok("The clock agrees with the cluster's time.")
+                : CheckTopic.CLOCKS.warning("Too few nodes answer to compare the clocks. Start the others.");
     }
 
     /** @param renewal the sentence that says how to renew the certificate */
@@ -71,23 +71,25 @@ public final class NodeFindings {
     private static Finding certificate(
             Path file, Instant end, Instant now, String renewal, Duration warning, Duration validityMin) {
         if (end.isAfter(now.plus(warning))) {
-            return Topic.CERTIFICATES.ok(file + " is valid until " + TIME.format(end) + ".");
+            return CheckTopic.CERTIFICATES.ok(file + " is valid until " + TIME.format(end) + ".");
         }
         String text = file + (end.isAfter(now) ? " expires at " : " expired at ") + TIME.format(end) + ". " + renewal;
-        return end.isAfter(now.plus(validityMin)) ? Topic.CERTIFICATES.warning(text) : Topic.CERTIFICATES.problem(text);
+        return end.isAfter(now.plus(validityMin))
+                ? CheckTopic.CERTIFICATES.warning(text)
+                : CheckTopic.CERTIFICATES.problem(text);
     }
 
     /** Returns empty if this server has never attempted a backup. */
     public static Optional<Finding> backup(Optional<Instant> completed, boolean failed, Instant now) {
         if (failed) {
-            return Optional.of(Topic.BACKUPS.problem("The last backup failed. 'journalctl -u dlsms-backup*' or"
+            return Optional.of(CheckTopic.BACKUPS.problem("The last backup failed. 'journalctl -u dlsms-backup*' or"
                     + " the log of the backup container says why."));
         }
         return completed.map(time -> {
             String text = "The last backup was made at " + TIME.format(time) + ".";
             return time.isAfter(now.minus(BACKUP_AGE_MAX))
-                    ? Topic.BACKUPS.ok(text)
-                    : Topic.BACKUPS.problem(
+                    ? CheckTopic.BACKUPS.ok(text)
+                    : CheckTopic.BACKUPS.problem(
                             text + " Check that dlsms-backup.timer or the backup container is running.");
         });
     }
@@ -95,14 +97,16 @@ public final class NodeFindings {
     public static Finding projection(ProjectionStatus status) {
         String advice = "Reservations are unaffected; see 'dlsms projection status'.";
         return switch (status.state()) {
-            case STANDBY -> Topic.POSTGRESQL.ok("On standby: only the leader writes to PostgreSQL.");
+            case STANDBY -> CheckTopic.POSTGRESQL.ok("On standby: only the leader writes to PostgreSQL.");
             case AWAY, REFUSED, STOPPED ->
-                Topic.POSTGRESQL.problem("The copy is not being updated. " + advice + " Reason: " + status.problem());
-            case REBUILDING -> Topic.POSTGRESQL.warning("The copy is being rebuilt. " + advice);
+                CheckTopic.POSTGRESQL.problem(
+                        "The copy is not being updated. " + advice + " Reason: " + status.problem());
+            case REBUILDING -> CheckTopic.POSTGRESQL.warning("The copy is being rebuilt. " + advice);
             case WAITING, PROJECTING ->
                 status.lag().compareTo(PROJECTION_LAG_MAX) > 0
-                        ? Topic.POSTGRESQL.warning("The copy is " + status.lag().toSeconds() + " s behind. " + advice)
-                        : Topic.POSTGRESQL.ok("The copy is up to date.");
+                        ? CheckTopic.POSTGRESQL.warning(
+                                "The copy is " + status.lag().toSeconds() + " s behind. " + advice)
+                        : CheckTopic.POSTGRESQL.ok("The copy is up to date.");
         };
     }
 }

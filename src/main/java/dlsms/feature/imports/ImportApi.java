@@ -2,6 +2,14 @@ package dlsms.feature.imports;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.UnsafeByteOperations;
+import dlsms.feature.imports.hours.HoursImports;
+import dlsms.feature.imports.loans.LoanImports;
+import dlsms.feature.imports.reservations.ReservationExport;
+import dlsms.feature.imports.reservations.ReservationImports;
+import dlsms.feature.imports.rules.RuleImports;
+import dlsms.feature.imports.table.ImportProgress;
+import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -31,8 +39,8 @@ import java.util.function.BiFunction;
 /** Implements the gRPC service dlsms.v1.ImportService. */
 public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
-    private static final String EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-    private static final String CSV = "text/csv; charset=utf-8";
+    private static final String XLSX_CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    private static final String CSV_CONTENT_TYPE = "text/csv; charset=utf-8";
 
     private final RuleImports rules;
     private final LoanImports loans;
@@ -52,7 +60,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void importUsers(ImportRequest request, StreamObserver<ImportReport> to) {
-        take(Imports.Kind.PEOPLE, request, to);
+        importTable(Imports.Kind.PEOPLE, request, to);
     }
 
     @Override
@@ -64,7 +72,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importBookingRules(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> rules.take(incoming.call(""), upload(request), request.getValidateOnly()),
+                incoming -> rules.importFile(incoming.call(""), upload(request), request.getValidateOnly()),
                 ImportApi::message);
     }
 
@@ -77,7 +85,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importLoans(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> loans.take(
+                incoming -> loans.importFile(
                         incoming.call(""), upload(request), request.getValidateOnly(), request.getRemoveMissing()),
                 ImportApi::message);
     }
@@ -89,7 +97,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void importSeats(ImportRequest request, StreamObserver<ImportReport> to) {
-        take(Imports.Kind.SEATS, request, to);
+        importTable(Imports.Kind.SEATS, request, to);
     }
 
     @Override
@@ -101,10 +109,10 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importOpeningHours(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> hours.take(
+                incoming -> hours.importFile(
                         incoming.call(""),
                         upload(request),
-                        new HoursImports.How(request.getValidateOnly(), request.getCancelReservations())),
+                        new HoursImports.Options(request.getValidateOnly(), request.getCancelReservations())),
                 ImportApi::message);
     }
 
@@ -126,11 +134,11 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> reservations.take(
+                incoming -> reservations.importFile(
                         incoming.call(""),
                         upload(request),
                         request.getValidateOnly(),
-                        new ReservationImports.Choices(
+                        new ReservationImports.Options(
                                 request.getSkipConflicts(), request.getRemoveMissing(), request.getRemoveAllMissing())),
                 ImportApi::message);
     }
@@ -169,14 +177,14 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 request.getSkipInvalidRows() ? skip : Upload.InvalidRows.REFUSE);
     }
 
-    private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
+    private void importTable(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
                 incoming -> (kind == Imports.Kind.PEOPLE && !request.getValidateOnly()
-                                ? incoming.recentSignIn()
+                                ? incoming.requireRecentSignIn()
                                 : Inputs.check())
-                        .then(recent ->
-                                imports.take(incoming.call(""), kind, upload(request), request.getValidateOnly())),
+                        .then(recent -> imports.importFile(
+                                incoming.call(""), kind, upload(request), request.getValidateOnly())),
                 ImportApi::message);
     }
 
@@ -189,7 +197,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 to,
                 incoming -> {
                     Call call = incoming.read();
-                    return export.apply(call, excel).thenApply(file -> queue.holdDuring(call, file));
+                    return export.apply(call, excel).thenApply(file -> queue.holdDuringCall(call, file));
                 },
                 file -> file(file, excel));
     }
@@ -201,7 +209,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     /** Wraps a spreadsheet file in an HTTP body with the matching content type. The array must not change any more. */
     public static HttpBody file(byte[] table, boolean excel) {
         return HttpBody.newBuilder()
-                .setContentType(excel ? EXCEL : CSV)
+                .setContentType(excel ? XLSX_CONTENT_TYPE : CSV_CONTENT_TYPE)
                 .setData(UnsafeByteOperations.unsafeWrap(table))
                 .build();
     }
@@ -228,7 +236,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         return message.build();
     }
 
-    private static List<NewAccount> accounts(List<dlsms.feature.imports.ImportReport.Code> codes) {
+    private static List<NewAccount> accounts(List<dlsms.feature.imports.table.ImportReport.AccountCode> codes) {
         return codes.stream()
                 .map(each -> NewAccount.newBuilder()
                         .setStudentId(each.studentId())
@@ -238,8 +246,9 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .toList();
     }
 
-    private static void addReview(ImportReport.Builder message, dlsms.feature.imports.ImportReport.Review review) {
-        message.setConflictCount(review.count())
+    private static void addReview(
+            ImportReport.Builder message, dlsms.feature.imports.table.ImportReport.Review review) {
+        message.setConflictCount(review.conflictCount())
                 .setLeftOut(review.leftOut())
                 .setNameless(review.nameless())
                 .setMissingOutsidePeriod(review.missingOutside());
@@ -251,12 +260,12 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         .setLeftOut(each.isLeftOut()));
     }
 
-    private static ImportedRow row(dlsms.feature.imports.ImportReport.Change change) {
+    private static ImportedRow row(dlsms.feature.imports.table.ImportReport.Change change) {
         var row = ImportedRow.newBuilder()
                 .setRow(change.row())
                 .setChange(ImportedRow.Change.valueOf(change.kind().name()))
                 .setTitle(change.key())
-                .setDetails(change.what())
+                .setDetails(change.details())
                 .setRemark(change.remark());
         change.fields()
                 .forEach(each -> row.addFieldsBuilder()
@@ -266,7 +275,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         return row.build();
     }
 
-    private static List<ImportProblem> problems(List<dlsms.feature.imports.ImportReport.Problem> problems) {
+    private static List<ImportProblem> problems(List<dlsms.feature.imports.table.ImportReport.Problem> problems) {
         return problems.stream()
                 .map(each -> ImportProblem.newBuilder()
                         .setRow(each.row())
@@ -276,10 +285,10 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .toList();
     }
 
-    private static ImportReport message(dlsms.feature.imports.ImportReport report) {
+    private static ImportReport message(dlsms.feature.imports.table.ImportReport report) {
         var message = ImportReport.newBuilder()
                 .setFormat(report.format())
-                .addAllIgnoredColumns(report.ignored())
+                .addAllIgnoredColumns(report.ignoredColumns())
                 .setAdded(report.counts().added())
                 .setChanged(report.counts().changed())
                 .setUnchanged(report.counts().unchanged())

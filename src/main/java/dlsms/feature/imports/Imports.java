@@ -1,9 +1,18 @@
 package dlsms.feature.imports;
 
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.Calendars;
+import dlsms.core.model.Scope;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Calendars;
+import dlsms.feature.imports.people.PeopleTable;
+import dlsms.feature.imports.table.ImportCodes;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.ImportTable;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.TableImport;
+import dlsms.feature.imports.table.Upload;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
@@ -33,7 +42,7 @@ public final class Imports {
     Imports(Gateway gateway, ImportQueue queue, boolean isStrict) {
         this.gateway = gateway;
         this.queue = queue;
-        this.people = isStrict ? new PeopleTable(StrictMode.IMPORT_CODE_DAYS) : new PeopleTable();
+        this.people = isStrict ? new PeopleTable(StrictMode.IMPORT_CODE_LIFETIME_DAYS) : new PeopleTable();
     }
 
     /** The kind of records in a table. */
@@ -47,19 +56,20 @@ public final class Imports {
     }
 
     /** @param validateOnly whether to validate only, without changing anything */
-    public CompletableFuture<Result<ImportReport>> take(Call call, Kind kind, Upload upload, boolean validateOnly) {
-        return queue.submit(call, kind.name(), upload, validateOnly, job -> take(job, table(kind), validateOnly))
+    public CompletableFuture<Result<ImportReport>> importFile(
+            Call call, Kind kind, Upload upload, boolean validateOnly) {
+        return queue.submit(call, kind.name(), upload, validateOnly, job -> importFile(job, table(kind), validateOnly))
                 .thenCompose(result -> kind == Kind.PEOPLE && result.basis().replayed()
-                        ? result.thenShow(report -> codes(call, call.requestId())
+                        ? result.thenRead(report -> codes(call, call.requestId())
                                 .thenApply(codes -> codes.map(found -> report.done() ? report.done(found) : report)))
                         : CompletableFuture.completedFuture(result));
     }
 
-    private ImportReport take(ImportJob job, ImportTable<?, ?> table, boolean validateOnly) {
+    private ImportReport importFile(ImportJob job, ImportTable<?, ?> table, boolean validateOnly) {
         return table.source()
-                .take(
+                .runImport(
                         job,
-                        file -> table.refusal(file)
+                        file -> table.checkTable(file)
                                 .map(ImportReport::unreadable)
                                 .orElseGet(() -> {
                                     var rows = new TableImport<>(job, table.forFile(file, today(job)), file);
@@ -73,25 +83,25 @@ public final class Imports {
 
     private LocalDate today(ImportJob job) {
         return job.read(
-                state -> state.calendars().at(Scope.ALL).local(gateway.now()).toLocalDate());
+                state -> state.calendars().at(Scope.ALL).toLocal(gateway.now()).toLocalDate());
     }
 
     /** Reads the table in a file without a mapping from the user, skipping remark lines such as totals. */
-    static SheetFile read(ImportTable<?, ?> table, byte[] file, Optional<Charset> encoding) {
+    public static SheetFile read(ImportTable<?, ?> table, byte[] file, Optional<Charset> encoding) {
         return switch (table.source().read(file, encoding, Mapping.NONE)) {
             case SheetFile.Unreadable why -> why;
             case SheetFile.Table found ->
-                table.refusal(found)
+                table.checkTable(found)
                         .<SheetFile>map(SheetFile.Unreadable::new)
                         .orElseGet(() -> Mapping.NONE.applyTo(found));
         };
     }
 
     /** Returns the unused one-time codes from one of the caller's imports, on whichever node it ran. */
-    public CompletableFuture<Result<List<ImportReport.Code>>> codes(Call call, String importId) {
+    public CompletableFuture<Result<List<ImportReport.AccountCode>>> codes(Call call, String importId) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> gateway.runAsync(() -> result.map(
-                        users -> new ImportCodes(gateway, call.actor().user(), importId).of(users.stream()))));
+                        users -> new ImportCodes(gateway, call.actor().user(), importId).codesFor(users.stream()))));
     }
 
     /**
@@ -102,7 +112,7 @@ public final class Imports {
     public CompletableFuture<Result<byte[]>> export(Call call, Kind kind, boolean excel) {
         return export(call, table(kind), excel)
                 .thenCompose(file -> kind == Kind.PEOPLE
-                        ? Exports.recorded(gateway, call, Optional.empty(), file)
+                        ? Exports.audit(gateway, call, Optional.empty(), file)
                         : CompletableFuture.completedFuture(file));
     }
 
@@ -110,25 +120,25 @@ public final class Imports {
 
     private <W, R extends StateRecord> CompletableFuture<Result<byte[]>> export(
             Call call, ImportTable<W, R> table, boolean excel) {
-        return gateway.read(call, state -> new ExportData<>(table.all(state), state.calendars()))
+        return gateway.read(call, state -> new ExportData<>(table.existingRecords(state), state.calendars()))
                 .thenCompose(result -> result.then(
-                        known -> gateway.runAsync(() -> new Result.Ok<>(file(table, known, excel), result.basis()))));
+                        data -> gateway.runAsync(() -> new Result.Ok<>(file(table, data, excel), result.basis()))));
     }
 
-    private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, ExportData<R> known, boolean excel) {
+    private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, ExportData<R> data, boolean excel) {
         // Skip erased accounts: they are removed soon, and importing their rows would then create new accounts.
-        List<R> records = known.records().stream()
-                .filter(record -> !(record instanceof User user && user.isNobody()))
+        List<R> records = data.records().stream()
+                .filter(record -> !(record instanceof User user && user.isErasedPlaceholder()))
                 .toList();
         Stream<List<String>> header = records.stream()
                 .limit(1)
-                .map(first -> table.cells(first, known.calendars()).stream()
+                .map(first -> table.cells(first, data.calendars()).stream()
                         .map(ImportTable.Cell::column)
                         .toList());
         Stream<List<String>> rows = records.stream()
-                .map(record -> table.cells(record, known.calendars()).stream()
+                .map(record -> table.cells(record, data.calendars()).stream()
                         .map(ImportTable.Cell::text)
                         .toList());
-        return SheetWriter.file(Stream.concat(header, rows)::iterator, excel);
+        return SheetWriter.write(Stream.concat(header, rows)::iterator, excel);
     }
 }

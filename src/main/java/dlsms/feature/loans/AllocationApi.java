@@ -1,6 +1,6 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.model.command.AllocationCommand;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
@@ -40,7 +40,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     private final Allocations allocations;
     private final Accounts accounts;
     private final IdentityCache<DrawRecords.Draw, Draw> draws =
-            new IdentityCache<>(DrawRecords.KEPT_MAX, AllocationMessages::of);
+            new IdentityCache<>(DrawRecords.CACHED_DRAWS_MAX, AllocationProtos::of);
 
     public AllocationApi(Allocations allocations, Accounts accounts) {
         this.allocations = allocations;
@@ -51,14 +51,14 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     public void createAllocation(CreateAllocationRequest request, StreamObserver<Allocation> to) {
         send(
                 to,
-                incoming -> TermsMessages.read(request.getTerms(), request.getPlaceIdsList())
+                incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
                         .then(terms ->
                                 allocations.announce(incoming.call(""), terms, request.getCancelReservations())));
     }
 
     private static void send(
             StreamObserver<Allocation> to, Function<CallContext, CompletableFuture<Result<AllocationView>>> useCase) {
-        Replies.sendSized(to, useCase, view -> view.places().size(), AllocationMessages::of);
+        Replies.sendSized(to, useCase, view -> view.places().size(), AllocationProtos::of);
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 incoming -> allocations.list(incoming.read()),
                 all -> ListAllocationsResponse.newBuilder()
                         .addAllAllocations(
-                                all.stream().map(AllocationMessages::of).toList())
+                                all.stream().map(AllocationProtos::of).toList())
                         .build());
     }
 
@@ -83,7 +83,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 to,
                 incoming -> allocations.draw(incoming.read(), request.getAllocationId()),
                 draw -> draw.tickets().size() + draw.view().places().size(),
-                draws::of);
+                draws::get);
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 to,
                 incoming -> allocations.apply(
                         incoming.call(""), request.getAllocationId(), request.getWishesList(), request.getAnyOther()),
-                AllocationMessages::of);
+                AllocationProtos::of);
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
         Replies.send(
                 to,
                 incoming -> allocations.withdraw(incoming.call(""), request.getAllocationId()),
-                AllocationMessages::withdrawn);
+                AllocationProtos::withdrawn);
     }
 
     @Override
@@ -111,7 +111,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                         .thenCompose(result -> result.map(user -> new AllocationCommand.Accept(
                                         request.getAllocationId(), user, request.getPlaceId(), request.getKeep()))
                                 .then(command -> allocations.accept(incoming.call(""), command))),
-                AllocationMessages::of);
+                AllocationProtos::of);
     }
 
     @Override
@@ -119,15 +119,19 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
         Replies.sendList(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> allocations.of(incoming.read(), user)),
-                all -> AllocationMessages.list(all).build());
+                        incoming.read(), request.getUser(), user -> allocations.listForUser(incoming.read(), user)),
+                all -> AllocationProtos.list(all).build());
     }
 
     @Override
     public void listApplications(ListApplicationsRequest request, StreamObserver<ListApplicationsResponse> to) {
         Replies.sendSized(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), LoanApi.PAGE_USUAL, LoanApi.PAGE_MAX)
+                incoming -> Page.of(
+                                request.getPageSize(),
+                                request.getPageToken(),
+                                LoanApi.PAGE_SIZE_DEFAULT,
+                                LoanApi.PAGE_SIZE_MAX)
                         .then(page -> query(request, page)
                                 .then(query -> allocations.list(incoming.read(), query))
                                 .thenApply(result -> result.map(found -> Map.entry(page, found)))),
@@ -136,10 +140,10 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     }
 
     private static Result<Allocations.Query> query(ListApplicationsRequest request, Page page) {
-        Result<Optional<dlsms.core.seat.Application.Status>> known = switch (request.getStatus()) {
+        Result<Optional<dlsms.core.model.Application.Status>> known = switch (request.getStatus()) {
             case STATUS_UNSPECIFIED -> Result.ok(Optional.empty());
             case WAITING, OFFERED, ACCEPTED, LEFT ->
-                Result.ok(Optional.of(dlsms.core.seat.Application.Status.valueOf(
+                Result.ok(Optional.of(dlsms.core.model.Application.Status.valueOf(
                         request.getStatus().name())));
             case APPLIED, LISTED, WITHDRAWN, UNRECOGNIZED ->
                 Convert.badValue("status", "status is WAITING, OFFERED, ACCEPTED or LEFT");
@@ -150,8 +154,8 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     }
 
     private static ListApplicationsResponse response(Page page, List<ApplicationView> found) {
-        return AllocationMessages.list(page.of(found))
-                .setNextPageToken(page.next(found, view -> view.rank().rank()))
+        return AllocationProtos.list(page.of(found))
+                .setNextPageToken(page.nextToken(found, view -> view.rank().rank()))
                 .build();
     }
 
@@ -161,23 +165,21 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 to,
                 incoming -> allocations.enterNumber(
                         incoming.call(""), request.getAllocationId(), request.getNumber(), request.getSubstitute()),
-                AllocationMessages::of);
+                AllocationProtos::of);
     }
 
     @Override
     public void getNumberEntries(GetAllocationRequest request, StreamObserver<NumberEntries> to) {
         Replies.send(
-                to,
-                incoming -> allocations.entries(incoming.read(), request.getAllocationId()),
-                AllocationMessages::of);
+                to, incoming -> allocations.entries(incoming.read(), request.getAllocationId()), AllocationProtos::of);
     }
 
     @Override
     public void takePlaceOut(TakePlaceOutRequest request, StreamObserver<Allocation> to) {
         send(
                 to,
-                incoming -> allocations.takeOut(
-                        incoming.call("").because(request.getReason()),
+                incoming -> allocations.setPlaceExcluded(
+                        incoming.call("").withReason(request.getReason()),
                         request.getAllocationId(),
                         request.getPlaceId(),
                         !request.getPutBack()));
@@ -188,15 +190,17 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
         Replies.send(
                 to,
                 incoming -> allocations.removeTicket(
-                        incoming.call("").because(request.getReason()), request.getAllocationId(), request.getTicket()),
-                AllocationMessages::of);
+                        incoming.call("").withReason(request.getReason()),
+                        request.getAllocationId(),
+                        request.getTicket()),
+                AllocationProtos::of);
     }
 
     @Override
     public void cancelAllocation(CancelAllocationRequest request, StreamObserver<Allocation> to) {
         send(
                 to,
-                incoming ->
-                        allocations.cancel(incoming.call("").because(request.getReason()), request.getAllocationId()));
+                incoming -> allocations.cancel(
+                        incoming.call("").withReason(request.getReason()), request.getAllocationId()));
     }
 }

@@ -1,12 +1,12 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application.Status;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.state.Applications;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application.Status;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.Applications;
+import dlsms.core.model.state.LibraryState;
 import java.time.Instant;
 import java.util.List;
 
@@ -37,7 +37,7 @@ public record AllocationView(
     /** The number of tickets, in total and by status. */
     public record Counts(int tickets, int offered, int accepted, int waiting) {}
 
-    static AllocationView of(SeatState state, Allocation allocation, Instant now, boolean withPlaces) {
+    static AllocationView of(LibraryState state, Allocation allocation, Instant now, boolean withPlaces) {
         Applications all = state.loans().applications(allocation.number());
         var counts = new Counts(
                 allocation.draw().freeze().map(DrawProgress.Freeze::tickets).orElse(all.size()),
@@ -53,7 +53,7 @@ public record AllocationView(
         return new AllocationView(
                 allocation,
                 stage(allocation, now),
-                allocation.isSubstituted(decided),
+                allocation.usesFallbackNumber(decided),
                 withPlaces ? state.loans().placesOf(allocation) : List.of(),
                 counts,
                 state.calendars()
@@ -72,7 +72,7 @@ public record AllocationView(
         if (allocation.isDrawn()) {
             return Stage.DRAWN;
         }
-        if (allocation.takesApplications(now)) {
+        if (allocation.acceptsApplications(now)) {
             return Stage.OPEN;
         }
         return now.isBefore(allocation.numberAt(now).time()) ? Stage.FROZEN : Stage.AWAITS_NUMBER;

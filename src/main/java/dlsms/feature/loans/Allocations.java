@@ -1,17 +1,17 @@
 package dlsms.feature.loans;
 
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Application;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -33,7 +33,7 @@ public final class Allocations {
     private static final Logger LOG = LoggerFactory.getLogger(Allocations.class);
 
     /** The maximum length of a pasted number: enough for a complete response of the drand randomness service. */
-    private static final int PASTED_CHARS_MAX = 2_000;
+    private static final int NUMBER_CHARS_MAX = 2_000;
 
     private final Gateway gateway;
     private final SecureRandom random = new SecureRandom();
@@ -48,25 +48,27 @@ public final class Allocations {
      *
      * @param afterRank the rank after which the list begins
      */
-    public record Query(int allocation, Optional<Application.Status> status, String typed, int afterRank, int max) {}
+    public record Query(
+            int allocation, Optional<Application.Status> status, String searchText, int afterRank, int max) {}
 
     /** The staff members' entries of the draw's current public number. */
-    public record Entries(boolean drawn, List<Entry> entries) {}
+    public record NumberEntryList(boolean drawn, List<EnteredNumber> entries) {}
 
     /** @param number the entered number; empty unless the caller made the entry */
-    public record Entry(String name, Instant time, String number) {}
+    public record EnteredNumber(String name, Instant time, String number) {}
 
     public CompletableFuture<Result<AllocationView>> announce(
             Call call, AllocationTerms terms, boolean cancelReservations) {
-        return LoanInputs.check(terms)
-                .then(valid -> gateway.read(call, state -> state.places().namedBranch(terms.branch())))
+        return LoanInputs.validate(terms)
+                .then(valid -> gateway.read(call, state -> state.places().findBranch(terms.branch())))
                 .thenCompose(read -> read.flatMap(branch -> Result.of(branch, Refusal.BRANCH_UNKNOWN))
-                        .then(branch ->
-                                change(call, new AllocationCommand.Announce(terms.in(branch), cancelReservations))));
+                        .then(branch -> change(
+                                call, new AllocationCommand.Announce(terms.withBranch(branch), cancelReservations))));
     }
 
-    public CompletableFuture<Result<AllocationView>> takeOut(Call call, int allocation, int place, boolean out) {
-        return change(call, new AllocationCommand.TakeOut(allocation, place, out));
+    public CompletableFuture<Result<AllocationView>> setPlaceExcluded(
+            Call call, int allocation, int place, boolean isExcluded) {
+        return change(call, new AllocationCommand.TakeOut(allocation, place, isExcluded));
     }
 
     public CompletableFuture<Result<AllocationView>> cancel(Call call, int allocation) {
@@ -75,7 +77,7 @@ public final class Allocations {
 
     private CompletableFuture<Result<AllocationView>> change(Call call, AllocationCommand command) {
         return gateway.change(call, command, Allocation.class)
-                .thenCompose(written -> gateway.readAfter(
+                .thenCompose(written -> gateway.readAfterWrite(
                         call, written, (state, changed) -> AllocationView.of(state, changed, gateway.now(), true)));
     }
 
@@ -101,30 +103,30 @@ public final class Allocations {
     }
 
     private <R> CompletableFuture<Result<R>> read(
-            Call call, int allocation, BiFunction<SeatState, Allocation, R> query) {
+            Call call, int allocation, BiFunction<LibraryState, Allocation, R> query) {
         return gateway.read(call, state -> state.loans().allocation(allocation).map(found -> query.apply(state, found)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ALLOCATION_UNKNOWN)));
     }
 
     /** Runs a query about an allocation, if the caller's rights apply to its branch. */
     private <R> CompletableFuture<Result<R>> readAsStaff(
-            Call call, int allocation, BiFunction<SeatState, Allocation, R> query) {
+            Call call, int allocation, BiFunction<LibraryState, Allocation, R> query) {
         return read(
                         call,
                         allocation,
-                        (state, found) -> Inputs.check(
-                                        Inputs.worksAt(call, found.terms().branch()))
+                        (state, found) -> Inputs.check(Inputs.checkBranchAccess(
+                                        call, found.terms().branch()))
                                 .map(valid -> query.apply(state, found)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
     public CompletableFuture<Result<ApplicationView>> apply(
-            Call call, int allocation, List<Integer> wishes, boolean anyOther) {
+            Call call, int allocation, List<Integer> preferences, boolean anyOther) {
         byte[] bytes = new byte[Ticket.CODE_BYTES];
         random.nextBytes(bytes);
-        return LoanInputs.check(wishes, anyOther)
-                .then(valid ->
-                        write(call, new AllocationCommand.Apply(allocation, Ticket.code(bytes), wishes, anyOther)));
+        return LoanInputs.validate(preferences, anyOther)
+                .then(valid -> write(
+                        call, new AllocationCommand.Apply(allocation, Ticket.code(bytes), preferences, anyOther)));
     }
 
     public CompletableFuture<Result<ApplicationView>> withdraw(Call call, int allocation) {
@@ -141,24 +143,24 @@ public final class Allocations {
 
     private CompletableFuture<Result<ApplicationView>> write(Call call, AllocationCommand command) {
         return gateway.change(call, command, Application.class)
-                .thenCompose(written -> gateway.readAfter(
+                .thenCompose(written -> gateway.readAfterWrite(
                         call, written, (state, changed) -> ApplicationView.of(state, changed, gateway.now())));
     }
 
     /** Lists a user's applications, newest first. Before the draw, only the applicant can see an application. */
-    public CompletableFuture<Result<List<ApplicationView>>> of(Call call, UserId user) {
+    public CompletableFuture<Result<List<ApplicationView>>> listForUser(Call call, UserId user) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.mayAskFor(call, user))
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .then(valid -> gateway.read(
                         call,
-                        state -> visible(state, call.actor(), user)
+                        state -> visibleApplications(state, call.actor(), user)
                                 .map(each -> ApplicationView.of(state, each, now))
                                 .toList()
                                 .reversed()));
     }
 
     /** Returns the applications of a user that the reader may see. */
-    public static Stream<Application> visible(SeatState state, Actor reader, UserId user) {
+    public static Stream<Application> visibleApplications(LibraryState state, Actor reader, UserId user) {
         return state.loans()
                 .applicationsOf(user)
                 .filter(each -> state.loans()
@@ -179,16 +181,16 @@ public final class Allocations {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.NOT_DRAWN_YET)));
     }
 
-    private List<ApplicationView> list(SeatState state, Allocation allocation, Query query) {
+    private List<ApplicationView> list(LibraryState state, Allocation allocation, Query query) {
         Instant now = gateway.now();
-        var search = new DeskSearch(query.typed());
+        var search = new DeskSearch(query.searchText());
         List<ApplicationView> found = new ArrayList<>();
         ApplicationView.Rank rank = ApplicationView.Rank.FIRST;
-        for (Application each : ApplicationView.inOrder(state, allocation.number())) {
+        for (Application each : ApplicationView.inDrawOrder(state, allocation.number())) {
             if (rank.rank() > query.afterRank()
                     && found.size() < query.max()
                     && query.status().stream().allMatch(ApplicationView.status(allocation, each, now)::equals)
-                    && search.finds(state.user(each.user()), each.ticket().code())) {
+                    && search.matches(state.user(each.user()), each.ticket().code())) {
                 found.add(ApplicationView.of(state, each, rank, now));
             }
             rank = rank.after(each);
@@ -196,20 +198,20 @@ public final class Allocations {
         return found;
     }
 
-    public CompletableFuture<Result<Entries>> enterNumber(
+    public CompletableFuture<Result<NumberEntryList>> enterNumber(
             Call call, int allocation, String pasted, boolean substitute) {
-        return Inputs.check(Inputs.unless(
-                        pasted.length() <= PASTED_CHARS_MAX,
+        return Inputs.check(Inputs.require(
+                        pasted.length() <= NUMBER_CHARS_MAX,
                         "number",
-                        "number is longer than " + PASTED_CHARS_MAX + " characters"))
+                        "number is longer than " + NUMBER_CHARS_MAX + " characters"))
                 .then(valid -> gateway.change(
                         call, new AllocationCommand.EnterNumber(allocation, pasted, substitute), Allocation.class))
-                .thenApply(result -> result.map(Allocations::logged))
-                .thenCompose(
-                        written -> gateway.readAfter(call, written, (state, changed) -> entries(call, state, changed)));
+                .thenApply(result -> result.map(Allocations::logNumberEntry))
+                .thenCompose(written ->
+                        gateway.readAfterWrite(call, written, (state, changed) -> entries(call, state, changed)));
     }
 
-    private static Allocation logged(Allocation entered) {
+    private static Allocation logNumberEntry(Allocation entered) {
         DrawProgress draw = entered.draw();
         if (entered.isDrawn()) {
             LOG.info(
@@ -226,15 +228,15 @@ public final class Allocations {
         return entered;
     }
 
-    public CompletableFuture<Result<Entries>> entries(Call call, int allocation) {
+    public CompletableFuture<Result<NumberEntryList>> entries(Call call, int allocation) {
         return readAsStaff(call, allocation, (state, found) -> entries(call, state, found));
     }
 
-    private Entries entries(Call call, SeatState state, Allocation allocation) {
-        return new Entries(
+    private NumberEntryList entries(Call call, LibraryState state, Allocation allocation) {
+        return new NumberEntryList(
                 allocation.isDrawn(),
                 allocation.entriesAt(gateway.now()).stream()
-                        .map(entry -> new Entry(
+                        .map(entry -> new EnteredNumber(
                                 state.user(entry.by()).map(User::name).orElse(""),
                                 entry.time(),
                                 entry.by().equals(call.actor().user()) ? entry.number() : ""))

@@ -1,12 +1,12 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Application.Status;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.Application.Status;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LoanBook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
 public record ApplicationView(
         Application application,
         Status status,
-        List<LoanPlace> wishes,
+        List<LoanPlace> preferences,
         Optional<LoanPlace> place,
         Rank rank,
         Optional<User> owner) {
@@ -40,9 +40,9 @@ public record ApplicationView(
         }
     }
 
-    public static ApplicationView of(SeatState state, Application application, Instant now) {
+    public static ApplicationView of(LibraryState state, Application application, Instant now) {
         Rank rank = Rank.FIRST;
-        for (Application other : inOrder(state, application.allocation())) {
+        for (Application other : inDrawOrder(state, application.allocation())) {
             if (other.number() == application.number()) {
                 return of(state, application, rank, now);
             }
@@ -52,22 +52,23 @@ public record ApplicationView(
     }
 
     /** Returns an allocation's applications in draw order, or an empty list before the draw. */
-    static List<Application> inOrder(SeatState state, int allocation) {
+    static List<Application> inDrawOrder(LibraryState state, int allocation) {
         LoanBook book = state.loans();
         return book.allocation(allocation)
                 .flatMap(found -> found.draw().drawn())
-                .map(drawn ->
-                        book.applications(allocation).inOrder(drawn.number()).toList())
+                .map(drawn -> book.applications(allocation)
+                        .inDrawOrder(drawn.number())
+                        .toList())
                 .orElse(List.of());
     }
 
-    static ApplicationView of(SeatState state, Application application, Rank rank, Instant now) {
+    static ApplicationView of(LibraryState state, Application application, Rank rank, Instant now) {
         LoanBook book = state.loans();
         return new ApplicationView(
                 application,
                 status(book.allocation(application.allocation()).orElseThrow(), application, now),
                 application.ticket().wishes().stream()
-                        .flatMap(wish -> book.place(wish).stream())
+                        .flatMap(preference -> book.place(preference).stream())
                         .toList(),
                 book.place(application.award().place()),
                 rank,

@@ -1,8 +1,8 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.CardNumber;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.User;
+import dlsms.core.model.value.CardNumber;
+import dlsms.core.model.value.TypedText;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,23 +12,23 @@ final class DeskSearch {
     private final String key;
     private final String card;
 
-    DeskSearch(String typed) {
-        this.key = TypedText.key(typed);
-        this.card = CardNumber.key(typed);
+    DeskSearch(String query) {
+        this.key = TypedText.key(query);
+        this.card = CardNumber.key(query);
     }
 
-    boolean finds(Optional<User> user, String... labels) {
+    boolean matches(Optional<User> user, String... labels) {
         return key.isEmpty()
-                || Stream.of(labels).anyMatch(this::is)
-                || user.filter(known -> is(known.studentId())
+                || Stream.of(labels).anyMatch(this::matchesExactly)
+                || user.filter(known -> matchesExactly(known.studentId())
                                 || !card.isEmpty()
-                                        && CardNumber.key(known.standing().card())
+                                        && CardNumber.key(known.details().card())
                                                 .equals(card)
                                 || TypedText.key(known.name()).contains(key))
                         .isPresent();
     }
 
-    private boolean is(String text) {
+    private boolean matchesExactly(String text) {
         return TypedText.key(text).equals(key);
     }
 }

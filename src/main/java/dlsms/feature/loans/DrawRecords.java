@@ -1,11 +1,11 @@
 package dlsms.feature.loans;
 
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.FrozenList;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.FrozenTicketList;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LoanBook;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,9 +21,9 @@ import java.util.SequencedMap;
 public final class DrawRecords {
 
     /** The maximum number of cached records. */
-    public static final int KEPT_MAX = 4;
+    public static final int CACHED_DRAWS_MAX = 4;
 
-    private final SequencedMap<Integer, Cached> kept = new LinkedHashMap<>();
+    private final SequencedMap<Integer, CacheEntry> cache = new LinkedHashMap<>();
 
     /**
      * The public record of an allocation.
@@ -33,7 +33,7 @@ public final class DrawRecords {
     public record Draw(AllocationView view, List<Application> tickets) {
 
         /** Returns the frozen ticket list, or an empty string if there is none. Too slow to call on the main loop. */
-        public String list() {
+        public String ticketList() {
             if (view.allocation().draw().freeze().isEmpty() || view.allocation().archived()) {
                 return "";
             }
@@ -41,7 +41,7 @@ public final class DrawRecords {
                     .map(Application::ticket)
                     .sorted(Comparator.comparing(Ticket::code))
                     .toList();
-            return FrozenList.text(view.allocation(), view.places(), byCode);
+            return FrozenTicketList.text(view.allocation(), view.places(), byCode);
         }
     }
 
@@ -49,33 +49,33 @@ public final class DrawRecords {
      * A cache entry. It references its loan book, because installing a snapshot replaces the book and resets the
      * version.
      */
-    private record Cached(WeakReference<LoanBook> book, long version, Draw draw) {}
+    private record CacheEntry(WeakReference<LoanBook> book, long version, Draw draw) {}
 
     DrawRecords() {}
 
-    Draw of(SeatState state, Allocation allocation, Instant now) {
+    Draw of(LibraryState state, Allocation allocation, Instant now) {
         LoanBook book = state.loans();
         int number = allocation.number();
         var view = AllocationView.of(state, allocation, now, true);
-        Cached current = Optional.ofNullable(kept.remove(number))
+        CacheEntry current = Optional.ofNullable(cache.remove(number))
                 .filter(old -> old.book().refersTo(book)
                         && old.version() == book.version(number)
                         && old.draw().view().equals(view))
-                .orElseGet(() -> new Cached(
+                .orElseGet(() -> new CacheEntry(
                         new WeakReference<>(book), book.version(number), new Draw(view, tickets(state, allocation))));
-        kept.put(number, current);
-        if (kept.size() > KEPT_MAX) {
-            kept.pollFirstEntry();
+        cache.put(number, current);
+        if (cache.size() > CACHED_DRAWS_MAX) {
+            cache.pollFirstEntry();
         }
         return current.draw();
     }
 
-    private static List<Application> tickets(SeatState state, Allocation allocation) {
+    private static List<Application> tickets(LibraryState state, Allocation allocation) {
         if (allocation.draw().freeze().isEmpty() || allocation.archived()) {
             return List.of();
         }
         return allocation.isDrawn()
-                ? ApplicationView.inOrder(state, allocation.number())
+                ? ApplicationView.inDrawOrder(state, allocation.number())
                 : state.loans().applications(allocation.number()).all().toList();
     }
 }

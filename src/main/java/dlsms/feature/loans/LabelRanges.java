@@ -1,9 +1,9 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -24,25 +24,25 @@ final class LabelRanges {
             Pattern.compile("(.*?)([0-9]{1,6})(\\D*?) ?(?:[\\p{Pd}~]|\\.\\.) ?(?:\\1)?([0-9]{1,6})\\3");
 
     /** Matches a malformed range such as {@code A1-B20}, which is unlikely to be meant as a single label. */
-    private static final Pattern UNEVEN_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
+    private static final Pattern MISMATCHED_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
 
-    private static final int TYPED_CHARS_MAX = 2 * TextRule.LABEL.max() + " .. ".length();
+    private static final int RANGE_CHARS_MAX = 2 * TextRule.LABEL.max() + " .. ".length();
 
     private LabelRanges() {}
 
-    static Result<List<String>> read(String typed) {
+    static Result<List<String>> parse(String input) {
         List<String> labels = new ArrayList<>();
-        for (String part : SEPARATOR.split(typed)) {
+        for (String part : SEPARATOR.split(input)) {
             String clean = TypedText.clean(part);
             Matcher range = RANGE.matcher(clean);
-            if (clean.length() <= TYPED_CHARS_MAX && range.matches()) {
+            if (clean.length() <= RANGE_CHARS_MAX && range.matches()) {
                 if (Integer.parseInt(range.group(2)) > Integer.parseInt(range.group(4))) {
-                    return Result.failed(Inputs.bad("labels", "'" + clean + "' runs backwards"));
+                    return Result.failed(Inputs.invalid("labels", "'" + clean + "' runs backwards"));
                 }
-                labels(range).limit(LoanLimits.ALLOCATION_PLACES_MAX + 1L).forEach(labels::add);
-            } else if (clean.length() <= TYPED_CHARS_MAX
-                    && UNEVEN_RANGE.matcher(clean).matches()) {
-                return Result.failed(Inputs.bad(
+                expand(range).limit(LoanLimits.ALLOCATION_PLACES_MAX + 1L).forEach(labels::add);
+            } else if (clean.length() <= RANGE_CHARS_MAX
+                    && MISMATCHED_RANGE.matcher(clean).matches()) {
+                return Result.failed(Inputs.invalid(
                         "labels", "'" + clean + "' is no range: its ends must differ only in their numbers"));
             } else if (!clean.isEmpty()) {
                 labels.add(clean);
@@ -59,7 +59,7 @@ final class LabelRanges {
     }
 
     /** Expands a range to its labels, padding the numbers with zeros to the width of the first number. */
-    private static Stream<String> labels(Matcher range) {
+    private static Stream<String> expand(Matcher range) {
         int width = range.group(2).length();
         return IntStream.rangeClosed(Integer.parseInt(range.group(2)), Integer.parseInt(range.group(4)))
                 .mapToObj(Integer::toString)

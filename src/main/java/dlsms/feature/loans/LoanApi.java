@@ -1,9 +1,9 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.value.SeatId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
@@ -39,8 +39,8 @@ import java.util.concurrent.CompletableFuture;
 /** Implements the gRPC service dlsms.v1.LoanService. */
 public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
-    static final int PAGE_USUAL = 200;
-    static final int PAGE_MAX = 2_000;
+    static final int PAGE_SIZE_DEFAULT = 200;
+    static final int PAGE_SIZE_MAX = 2_000;
 
     private final Loans loans;
     private final Accounts accounts;
@@ -52,21 +52,21 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     @Override
     public void addLoanPlaces(AddLoanPlacesRequest request, StreamObserver<AddLoanPlacesResponse> to) {
-        var where = new Scope(request.getBranch(), request.getArea());
+        var scope = new Scope(request.getBranch(), request.getArea());
         List<SeatId> seats = request.getSeatIdsList().stream().map(SeatId::new).toList();
         Replies.send(
                 to,
                 incoming -> kind(request.getKind())
-                        .then(kind -> loans.addPlaces(incoming.call(""), where, kind, request.getLabels(), seats)),
+                        .then(kind -> loans.addPlaces(incoming.call(""), scope, kind, request.getLabels(), seats)),
                 done -> AddLoanPlacesResponse.newBuilder()
                         .setAdded(done.added())
                         .setSkipped(done.skipped())
                         .build());
     }
 
-    private static Result<dlsms.core.seat.LoanPlace.Kind> kind(LoanPlace.Kind kind) {
+    private static Result<dlsms.core.model.LoanPlace.Kind> kind(LoanPlace.Kind kind) {
         return switch (kind) {
-            case LOCKER, CARREL, SEAT -> Result.ok(dlsms.core.seat.LoanPlace.Kind.valueOf(kind.name()));
+            case LOCKER, CARREL, SEAT -> Result.ok(dlsms.core.model.LoanPlace.Kind.valueOf(kind.name()));
             case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind is LOCKER, CARREL or SEAT");
         };
     }
@@ -77,7 +77,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                 to,
                 incoming -> loans.places(incoming.read(), request.getBranch()),
                 all -> ListLoanPlacesResponse.newBuilder()
-                        .addAllPlaces(all.stream().map(LoanMessages::of).toList())
+                        .addAllPlaces(all.stream().map(LoanProtos::of).toList())
                         .build());
     }
 
@@ -85,17 +85,17 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void setOutOfOrder(SetOutOfOrderRequest request, StreamObserver<LoanPlace> to) {
         Replies.send(
                 to,
-                incoming -> Convert.given(request.hasOutOfOrder(), "out_of_order")
+                incoming -> Convert.requireSet(request.hasOutOfOrder(), "out_of_order")
                         .then(valid -> loans.setOutOfOrder(
-                                incoming.call("").because(request.getReason()),
+                                incoming.call("").withReason(request.getReason()),
                                 request.getPlaceId(),
                                 request.getOutOfOrder())),
-                LoanMessages::of);
+                LoanProtos::of);
     }
 
     @Override
     public void deleteLoanPlace(DeleteLoanPlaceRequest request, StreamObserver<LoanPlace> to) {
-        Replies.send(to, incoming -> loans.removePlace(incoming.call(""), request.getPlaceId()), LoanMessages::of);
+        Replies.send(to, incoming -> loans.removePlace(incoming.call(""), request.getPlaceId()), LoanProtos::of);
     }
 
     @Override
@@ -104,15 +104,15 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                 to,
                 incoming -> command(incoming.read(), request)
                         .thenCompose(result -> result.then(
-                                command -> loans.lend(incoming.call("").because(request.getReason()), command))),
-                LoanMessages::of);
+                                command -> loans.lend(incoming.call("").withReason(request.getReason()), command))),
+                LoanProtos::of);
     }
 
     private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
         // Refuse an empty user, which would otherwise resolve to the calling staff member.
         Result<RuleTerms.Days> checked = request.getUser().isEmpty()
                 ? Convert.badValue("user", "user must not be empty")
-                : LoanMessages.days(request.getFirstDay(), request.getLastDay());
+                : LoanProtos.parseDays(request.getFirstDay(), request.getLastDay());
         return checked.then(days -> accounts.resolve(call, request.getUser())
                 .thenApply(result -> result.map(user -> new LoanCommand.Lend(
                         request.getPlaceId(),
@@ -126,7 +126,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void listLoans(ListLoansRequest request, StreamObserver<ListLoansResponse> to) {
         Replies.sendSized(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
                         .then(page -> query(request, page)
                                 .then(query -> loans.list(incoming.read(), query))
                                 .thenApply(result -> result.map(found -> Map.entry(page, found)))),
@@ -135,20 +135,20 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     }
 
     private static Result<Loans.Query> query(ListLoansRequest request, Page page) {
-        Result<Loans.Filter> known = switch (request.getFilter()) {
+        Result<Loans.Filter> parsed = switch (request.getFilter()) {
             case FILTER_UNSPECIFIED -> Result.ok(Loans.Filter.OPEN);
             case WITHOUT_KEY, OVERDUE, ALL ->
                 Result.ok(Loans.Filter.valueOf(request.getFilter().name()));
             case UNRECOGNIZED -> Convert.badValue("filter", "filter is WITHOUT_KEY, OVERDUE or ALL");
         };
-        return known.flatMap(filter -> page.afterNumber()
+        return parsed.flatMap(filter -> page.afterNumber()
                 .map(after ->
                         new Loans.Query(request.getBranch(), filter, request.getQuery(), after, page.size() + 1)));
     }
 
     private static ListLoansResponse response(Page page, List<Loans.LoanView> found) {
-        return LoanMessages.list(page.of(found))
-                .setNextPageToken(page.next(found, view -> view.loan().number()))
+        return LoanProtos.list(page.of(found))
+                .setNextPageToken(page.nextToken(found, view -> view.loan().number()))
                 .build();
     }
 
@@ -156,9 +156,9 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void listUserLoans(ListUserLoansRequest request, StreamObserver<ListLoansResponse> to) {
         Replies.sendList(
                 to,
-                incoming ->
-                        accounts.withUser(incoming.read(), request.getUser(), user -> loans.of(incoming.read(), user)),
-                all -> LoanMessages.list(all).build());
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> loans.listForUser(incoming.read(), user)),
+                all -> LoanProtos.list(all).build());
     }
 
     @Override
@@ -166,21 +166,21 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         Replies.send(
                 to,
                 incoming ->
-                        loans.handOver(incoming.call(""), request.getLoanId(), request.getKey(), request.getIsCode()),
-                LoanMessages::of);
+                        loans.issueKey(incoming.call(""), request.getLoanId(), request.getKey(), request.getIsCode()),
+                LoanProtos::of);
     }
 
     @Override
     public void takeKeyBack(TakeKeyBackRequest request, StreamObserver<Loan> to) {
         Replies.send(
                 to,
-                incoming -> loans.takeBack(incoming.call(""), request.getLoanId(), request.getLost()),
-                LoanMessages::of);
+                incoming -> loans.returnKey(incoming.call(""), request.getLoanId(), request.getLost()),
+                LoanProtos::of);
     }
 
     @Override
     public void remindOfKey(RemindOfKeyRequest request, StreamObserver<Loan> to) {
-        Replies.send(to, incoming -> loans.remind(incoming.call(""), request.getLoanId()), LoanMessages::of);
+        Replies.send(to, incoming -> loans.remind(incoming.call(""), request.getLoanId()), LoanProtos::of);
     }
 
     @Override
@@ -191,7 +191,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         Replies.send(
                 to,
                 incoming -> last.then(day -> loans.extend(incoming.call(""), request.getLoanId(), day)),
-                LoanMessages::of);
+                LoanProtos::of);
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         Replies.send(
                 to,
                 incoming -> loans.end(
-                        incoming.call("").because(request.getReason()), request.getLoanId(), request.getAtDesk()),
-                LoanMessages::of);
+                        incoming.call("").withReason(request.getReason()), request.getLoanId(), request.getAtDesk()),
+                LoanProtos::of);
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.state.LoanBook;
+import dlsms.core.model.Loan;
+import dlsms.core.model.state.LoanBook;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import java.time.Duration;
@@ -16,20 +16,20 @@ import java.util.concurrent.CompletableFuture;
 public final class LoanBacklog {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
+    private static final Duration COUNT_INTERVAL = Duration.ofMinutes(1);
 
     /** The number of loans scanned per main loop call. At this rate, 50,000 loans take less than a minute. */
-    private static final int SCANNED_MAX = 2_000;
+    private static final int SCAN_LOANS_MAX = 2_000;
 
     private final Gateway gateway;
-    private CompletableFuture<?> counting = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> countTask = CompletableFuture.completedFuture(null);
     private volatile Instant countedAt = Instant.EPOCH;
     private volatile int overdueKeys;
     private volatile int awaitingNumber;
 
     // The progress of the current count. Accessed only by the main loop's thread.
-    private int countedTo;
-    private int overdueSoFar;
+    private int lastCountedLoan;
+    private int partialOverdueCount;
 
     public LoanBacklog(Gateway gateway) {
         this.gateway = gateway;
@@ -38,8 +38,8 @@ public final class LoanBacklog {
     /** Counts the next batch of loans if a count is due. Never blocks. */
     public void countIfDue() {
         Instant now = gateway.now();
-        if (counting.isDone() && Duration.between(countedAt, now).abs().compareTo(BETWEEN_COUNTS) >= 0) {
-            counting = gateway.read(Call.bySystem("", TIMEOUT).here(0), state -> count(state.loans(), now));
+        if (countTask.isDone() && Duration.between(countedAt, now).abs().compareTo(COUNT_INTERVAL) >= 0) {
+            countTask = gateway.read(Call.bySystem("", TIMEOUT).withLocalRead(0), state -> count(state.loans(), now));
         }
     }
 
@@ -54,19 +54,20 @@ public final class LoanBacklog {
     }
 
     private boolean count(LoanBook book, Instant now) {
-        List<Loan> next = book.loansAfter(countedTo, SCANNED_MAX);
-        overdueSoFar += (int) next.stream().filter(loan -> loan.isOverdue(now)).count();
-        if (next.size() == SCANNED_MAX) {
-            countedTo = next.getLast().number();
+        List<Loan> next = book.loansAfter(lastCountedLoan, SCAN_LOANS_MAX);
+        partialOverdueCount +=
+                (int) next.stream().filter(loan -> loan.isOverdue(now)).count();
+        if (next.size() == SCAN_LOANS_MAX) {
+            lastCountedLoan = next.getLast().number();
             return false;
         }
-        overdueKeys = overdueSoFar;
+        overdueKeys = partialOverdueCount;
         awaitingNumber = (int) book.recentAllocations()
-                .filter(each ->
-                        each.makesOffers(now) && AllocationView.stage(each, now) == AllocationView.Stage.AWAITS_NUMBER)
+                .filter(each -> each.canMakeOffers(now)
+                        && AllocationView.stage(each, now) == AllocationView.Stage.AWAITS_NUMBER)
                 .count();
-        countedTo = 0;
-        overdueSoFar = 0;
+        lastCountedLoan = 0;
+        partialOverdueCount = 0;
         countedAt = now;
         return true;
     }

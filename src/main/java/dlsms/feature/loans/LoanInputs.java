@@ -1,10 +1,10 @@
 package dlsms.feature.loans;
 
 import dlsms.core.lot.PublicNumber;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.value.TextRule;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.LoanPeriods;
@@ -24,35 +24,37 @@ final class LoanInputs {
 
     private LoanInputs() {}
 
-    static Result<Inputs.Success> check(AllocationTerms terms) {
+    static Result<Inputs.Success> validate(AllocationTerms terms) {
         return Inputs.check(
                 Inputs.required(TextRule.TITLE, terms.title()),
                 TextRule.MESSAGE
                         .problem(terms.note())
-                        .map(problem -> Inputs.bad("note", problem.replace("message", "note"))),
+                        .map(problem -> Inputs.invalid("note", problem.replace("message", "note"))),
                 Inputs.required(TextRule.BRANCH, terms.branch()),
-                Inputs.unless(!terms.places().isEmpty(), "place_ids", "an allocation needs at least one place"),
-                limit("allocationPlacesMax", terms.places().size(), LoanLimits.ALLOCATION_PLACES_MAX),
+                Inputs.require(!terms.places().isEmpty(), "place_ids", "an allocation needs at least one place"),
+                checkLimit("allocationPlacesMax", terms.places().size(), LoanLimits.ALLOCATION_PLACES_MAX),
                 LoanPeriods.check(terms.days(), terms.extensionDays()),
-                applicants(terms.applicants()),
-                number("number", terms.number(), terms.applyUntil(), "apply_until_time"),
-                number("substitute", terms.substitute(), terms.number().time(), "the first number"),
+                validateApplicants(terms.applicants()),
+                validateNumber("number", terms.number(), terms.applyUntil(), "apply_until_time"),
+                validateNumber("substitute", terms.substitute(), terms.number().time(), "the first number"),
                 Inputs.between("answer_hours", terms.answerHours(), 1, LoanLimits.ANSWER_HOURS_MAX),
-                Inputs.unless(
+                Inputs.require(
                         leavesTimeToAnswer(terms),
                         "last_day",
                         "last_day must leave time to enter the substitute and to answer offers"));
     }
 
     private static boolean leavesTimeToAnswer(AllocationTerms terms) {
-        Instant answered =
-                terms.substitute().time().plus(LoanLimits.BEFORE_NUMBER).plus(terms.answerTime());
-        return LocalDate.ofInstant(answered, ZoneOffset.UTC)
+        Instant answerDeadline = terms.substitute()
+                .time()
+                .plus(LoanLimits.PUBLIC_NUMBER_LEAD_TIME)
+                .plus(terms.answerTime());
+        return LocalDate.ofInstant(answerDeadline, ZoneOffset.UTC)
                 .isBefore(terms.days().last());
     }
 
-    private static Optional<Failure> applicants(AllocationTerms.Applicants applicants) {
-        return limit(
+    private static Optional<Failure> validateApplicants(AllocationTerms.Applicants applicants) {
+        return checkLimit(
                         "groupsMax",
                         Math.max(
                                 applicants.groups().size(), applicants.weights().size()),
@@ -65,36 +67,40 @@ final class LoanInputs {
                         .findFirst());
     }
 
-    private static Optional<Failure> number(String field, PublicNumber number, Instant after, String afterWhat) {
-        boolean isCountFine = number.count() == 0
+    private static Optional<Failure> validateNumber(
+            String field, PublicNumber number, Instant after, String afterName) {
+        boolean isCountValid = number.count() == 0
                 || number.count() >= PublicNumber.COUNT_MIN && number.count() <= PublicNumber.COUNT_MAX;
         return TextRule.TITLE
                 .problemIfRequired(number.name())
-                .map(problem -> Inputs.bad(field + ".name", problem.replace("title", field + ".name")))
+                .map(problem -> Inputs.invalid(field + ".name", problem.replace("title", field + ".name")))
                 .or(() -> Inputs.text(TextRule.URL, number.url()))
-                .or(() -> Inputs.unless(
+                .or(() -> Inputs.require(
                         WEB_ADDRESS.matcher(number.url()).matches(),
                         field + ".url",
                         field + ".url must be an address that begins with https://"))
-                .or(() -> Inputs.unless(
-                        isCountFine,
+                .or(() -> Inputs.require(
+                        isCountValid,
                         field + ".count",
                         field + ".count is 0, or " + PublicNumber.COUNT_MIN + " to " + PublicNumber.COUNT_MAX))
-                .or(() -> Inputs.unless(
-                        !number.time().isBefore(after.plus(LoanLimits.BEFORE_NUMBER)),
+                .or(() -> Inputs.require(
+                        !number.time().isBefore(after.plus(LoanLimits.PUBLIC_NUMBER_LEAD_TIME)),
                         field + ".time",
-                        field + ".time must be at least 24 hours after " + afterWhat));
+                        field + ".time must be at least 24 hours after " + afterName));
     }
 
-    static Result<Inputs.Success> check(List<Integer> wishes, boolean anyOther) {
+    static Result<Inputs.Success> validate(List<Integer> preferences, boolean anyOther) {
         return Inputs.check(
-                limit("wishesMax", wishes.size(), LoanLimits.WISHES_MAX),
-                Inputs.unless(!wishes.isEmpty() || anyOther, "wishes", "an application needs a wish or any_other"),
-                Inputs.unless(
-                        wishes.stream().distinct().count() == wishes.size(), "wishes", "wishes names a place twice"));
+                checkLimit("wishesMax", preferences.size(), LoanLimits.PREFERENCES_MAX),
+                Inputs.require(
+                        !preferences.isEmpty() || anyOther, "wishes", "an application needs a wish or any_other"),
+                Inputs.require(
+                        preferences.stream().distinct().count() == preferences.size(),
+                        "wishes",
+                        "wishes names a place twice"));
     }
 
-    static Optional<Failure> limit(String name, int value, int max) {
+    static Optional<Failure> checkLimit(String name, int value, int max) {
         return value > max ? Optional.of(new Failure.Rejected(Refusal.limitReached(name, max))) : Optional.empty();
     }
 }

@@ -1,19 +1,19 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanLimits;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -48,7 +48,7 @@ public final class Loans {
      */
     public record LoanView(Loan loan, LoanPlace place, Optional<User> holder, Instant now, boolean canExtendLate) {
 
-        public static LoanView of(SeatState state, Loan loan, Instant now) {
+        public static LoanView of(LibraryState state, Loan loan, Instant now) {
             return new LoanView(
                     loan,
                     state.loans().place(loan.place()).orElseThrow(),
@@ -63,7 +63,7 @@ public final class Loans {
      *
      * @param after the loan number after which the list begins
      */
-    public record Query(String branch, Filter filter, String typed, int after, int max) {}
+    public record Query(String branch, Filter filter, String searchText, int after, int max) {}
 
     /** A filter for lists of loans. The constants have the same meaning as in the API. */
     public enum Filter {
@@ -72,7 +72,7 @@ public final class Loans {
         OVERDUE,
         ALL;
 
-        boolean has(Loan loan, Instant now) {
+        boolean matches(Loan loan, Instant now) {
             return switch (this) {
                 case OPEN -> loan.isOpen(now);
                 case WITHOUT_KEY -> !loan.isOver(now) && !loan.key().isOut();
@@ -83,32 +83,33 @@ public final class Loans {
     }
 
     /** The number of places that were added, and the number skipped because they already existed. */
-    public record Added(int added, int skipped) {}
+    public record AddResult(int added, int skipped) {}
 
-    public CompletableFuture<Result<Added>> addPlaces(
-            Call call, Scope where, LoanPlace.Kind kind, String typed, List<SeatId> seats) {
+    public CompletableFuture<Result<AddResult>> addPlaces(
+            Call call, Scope scope, LoanPlace.Kind kind, String labelList, List<SeatId> seats) {
         boolean areSeats = kind == LoanPlace.Kind.SEAT;
-        return LabelRanges.read(typed)
+        return LabelRanges.parse(labelList)
                 .flatMap(labels -> Inputs.check(
-                                Inputs.required(TextRule.BRANCH, where.branch()),
+                                Inputs.required(TextRule.BRANCH, scope.branch()),
                                 areSeats
-                                        ? Inputs.text(TextRule.AREA, where.area())
-                                        : Inputs.required(TextRule.AREA, where.area()),
-                                Inputs.unless(
+                                        ? Inputs.text(TextRule.AREA, scope.area())
+                                        : Inputs.required(TextRule.AREA, scope.area()),
+                                Inputs.require(
                                         areSeats != seats.isEmpty(),
                                         "seat_ids",
                                         "seat_ids belongs to the kind SEAT, and that kind needs it"),
-                                Inputs.unless(
+                                Inputs.require(
                                         areSeats == labels.isEmpty(),
                                         "labels",
                                         "lockers and carrels need labels, and seats have their own"),
-                                LoanInputs.limit("allocationPlacesMax", seats.size(), LoanLimits.ALLOCATION_PLACES_MAX))
-                        .map(valid -> new LoanCommand.AddLoanPlaces(where.branch(), where.area(), kind, labels, seats)))
+                                LoanInputs.checkLimit(
+                                        "allocationPlacesMax", seats.size(), LoanLimits.ALLOCATION_PLACES_MAX))
+                        .map(valid -> new LoanCommand.AddLoanPlaces(scope.branch(), scope.area(), kind, labels, seats)))
                 .then(command -> gateway.propose(
                         call,
                         command,
                         Outcome.Imported.class,
-                        done -> new Added(done.added(), command.labels().size() + seats.size() - done.added())));
+                        done -> new AddResult(done.added(), command.labels().size() + seats.size() - done.added())));
     }
 
     public CompletableFuture<Result<List<PlaceView>>> places(Call call, String branch) {
@@ -126,7 +127,7 @@ public final class Loans {
                                     .map(Loan::number)
                                     .toList(),
                             running.stream()
-                                    .filter(each -> each.holds(place.number(), now))
+                                    .filter(each -> each.holdsPlace(place.number(), now))
                                     .map(Allocation::number)
                                     .toList()))
                     .toList();
@@ -151,22 +152,22 @@ public final class Loans {
                 command.cancelReservations() && !call.actor().reason().isEmpty();
         return Inputs.check(
                         LoanPeriods.check(command.days(), command.extensionDays()),
-                        Inputs.unless(
+                        Inputs.require(
                                 !leaksReason,
                                 "reason",
                                 "reason must be empty with cancel_reservations, because others would read it"))
                 .then(valid -> write(call, command));
     }
 
-    public CompletableFuture<Result<LoanView>> handOver(Call call, int loan, String key, boolean isCode) {
+    public CompletableFuture<Result<LoanView>> issueKey(Call call, int loan, String key, boolean isCode) {
         return Inputs.check(
                         Inputs.text(TextRule.KEY, key),
-                        Inputs.unless(
+                        Inputs.require(
                                 !isCode || key.isBlank(), "key", "key must be empty for a code, which is never stored"))
                 .then(valid -> write(call, new LoanCommand.HandOver(loan, TypedText.clean(key), isCode)));
     }
 
-    public CompletableFuture<Result<LoanView>> takeBack(Call call, int loan, boolean lost) {
+    public CompletableFuture<Result<LoanView>> returnKey(Call call, int loan, boolean lost) {
         return write(call, new LoanCommand.TakeBack(loan, lost));
     }
 
@@ -184,23 +185,23 @@ public final class Loans {
 
     private CompletableFuture<Result<LoanView>> write(Call call, LoanCommand command) {
         return gateway.change(call, command, Loan.class)
-                .thenCompose(written ->
-                        gateway.readAfter(call, written, (state, loan) -> LoanView.of(state, loan, gateway.now())));
+                .thenCompose(written -> gateway.readAfterWrite(
+                        call, written, (state, loan) -> LoanView.of(state, loan, gateway.now())));
     }
 
     /** Lists the loans of a branch, ordered by number. */
     public CompletableFuture<Result<List<LoanView>>> list(Call call, Query query) {
         Instant now = gateway.now();
-        var search = new DeskSearch(query.typed());
+        var search = new DeskSearch(query.searchText());
         return gateway.readBranch(
                 call,
                 query.branch(),
                 (state, name) -> state.loans().loans().stream()
                         .filter(loan ->
-                                loan.number() > query.after() && query.filter().has(loan, now))
+                                loan.number() > query.after() && query.filter().matches(loan, now))
                         .map(loan -> LoanView.of(state, loan, now))
                         .filter(view -> view.place().branch().equals(name))
-                        .filter(view -> search.finds(
+                        .filter(view -> search.matches(
                                 view.holder(),
                                 view.place().label(),
                                 view.loan().key().name()))
@@ -209,9 +210,9 @@ public final class Loans {
     }
 
     /** Lists the loans of a user, newest first. */
-    public CompletableFuture<Result<List<LoanView>>> of(Call call, UserId user) {
+    public CompletableFuture<Result<List<LoanView>>> listForUser(Call call, UserId user) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.mayAskFor(call, user))
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .then(valid -> gateway.read(
                         call,
                         state -> state.loans()

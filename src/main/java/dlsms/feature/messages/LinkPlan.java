@@ -1,10 +1,10 @@
 package dlsms.feature.messages;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.integration.auth.ActionLink;
 import dlsms.service.Failure;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param command empty if there is nothing to do
  */
-record LinkPlan(LinkedActions.Linked linked, Actor actor, Optional<SeatCommand> command) {
+record LinkPlan(LinkedActions.LinkedAction linkedAction, Actor actor, Optional<LibraryCommand> command) {
 
     /**
      * Returns the plan for a link whose reservation was cancelled or released.
@@ -22,7 +22,7 @@ record LinkPlan(LinkedActions.Linked linked, Actor actor, Optional<SeatCommand> 
      * @param past the reservation from the history; empty if it was deleted
      */
     static LinkPlan ofPast(ActionLink link, Optional<Reservation> past) {
-        var linked = new LinkedActions.Linked(
+        var linkedAction = new LinkedActions.LinkedAction(
                 link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty());
         Outcome.Rejected why = switch (link.action()) {
             case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
@@ -30,7 +30,9 @@ record LinkPlan(LinkedActions.Linked linked, Actor actor, Optional<SeatCommand> 
             default -> rejected(Refusal.CANNOT_EXTEND, past);
         };
         return new LinkPlan(
-                link.action() == ActionLink.Action.GIVE_BACK ? linked : linked.refused(new Failure.Rejected(why)),
+                link.action() == ActionLink.Action.GIVE_BACK
+                        ? linkedAction
+                        : linkedAction.refused(new Failure.Rejected(why)),
                 Actor.SYSTEM,
                 Optional.empty());
     }

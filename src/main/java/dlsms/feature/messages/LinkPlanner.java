@@ -1,30 +1,30 @@
 package dlsms.feature.messages;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.feature.messages.LinkedActions.Linked;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Guest;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.feature.messages.LinkedActions.LinkedAction;
 import dlsms.feature.messages.LinkedActions.LinkedSeat;
 import dlsms.feature.messages.LinkedActions.State;
-import dlsms.feature.reservations.Proofs;
+import dlsms.feature.reservations.PresenceProofs;
 import dlsms.feature.reservations.SeatActions;
 import dlsms.integration.auth.ActionLink;
 import dlsms.net.gate.CallerAddress;
-import dlsms.service.Attempt;
+import dlsms.service.DryRun;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import java.time.Instant;
@@ -37,14 +37,14 @@ import java.util.stream.Stream;
 final class LinkPlanner {
 
     private final Gateway gateway;
-    private final SeatState state;
+    private final LibraryState state;
     private final ActionLink link;
     private final Actor actor;
     private final Instant now;
-    private final CallerAddress from;
+    private final CallerAddress callerAddress;
 
-    LinkPlanner(Gateway gateway, SeatState state, ActionLink link, User user, CallerAddress from) {
-        this.from = from;
+    LinkPlanner(Gateway gateway, LibraryState state, ActionLink link, User user, CallerAddress callerAddress) {
+        this.callerAddress = callerAddress;
         this.gateway = gateway;
         this.state = state;
         this.link = link;
@@ -59,24 +59,24 @@ final class LinkPlanner {
      */
     Optional<LinkPlan> plan(Optional<Reservation> past) {
         return switch (link.action()) {
-            case TAKE_SEAT -> Optional.of(takeSeat());
-            case LEAVE_WAITLIST -> Optional.of(leaveWaitlist());
+            case TAKE_SEAT -> Optional.of(planTakeSeat());
+            case LEAVE_WAITLIST -> Optional.of(planLeaveWaitlist());
             case CHECK_IN ->
-                current(
+                currentReservation(
                                 past,
                                 Stream.concat(
                                                 state.reservationsOf(link.user()).stream(),
                                                 state.parties().confirmedBy(link.user()))
                                         .toList())
-                        .map(this::change);
+                        .map(this::planChange);
             case GIVE_BACK, STAY_LONGER ->
-                current(past, state.reservationsOf(link.user())).map(this::change);
-            case ACCEPT_INVITATION, DECLINE_INVITATION -> invitation(past).map(this::answer);
+                currentReservation(past, state.reservationsOf(link.user())).map(this::planChange);
+            case ACCEPT_INVITATION, DECLINE_INVITATION -> invitation(past).map(this::planAnswer);
         };
     }
 
     /** Returns the latest reservation of the link's stay. */
-    private Optional<Reservation> current(Optional<Reservation> past, Collection<Reservation> own) {
+    private Optional<Reservation> currentReservation(Optional<Reservation> past, Collection<Reservation> own) {
         Optional<Reservation> live = state.reservation(new ReservationId(link.target()));
         return live.or(() -> past).flatMap(named -> named.latestOfStay(own)).or(() -> live);
     }
@@ -84,7 +84,7 @@ final class LinkPlanner {
     /** Returns the link's invitation or, if that is over, the next unanswered invitation of its series. */
     private Optional<Reservation> invitation(Optional<Reservation> past) {
         List<Reservation> invitations = state.parties().invitationsOf(link.user());
-        Optional<Reservation> current = current(past, invitations);
+        Optional<Reservation> current = currentReservation(past, invitations);
         return current.filter(room -> room.status().isOpen())
                 .or(() -> current.or(() -> past)
                         .flatMap(named -> invitations.stream()
@@ -94,32 +94,34 @@ final class LinkPlanner {
                 .or(() -> current);
     }
 
-    private LinkPlan takeSeat() {
+    private LinkPlan planTakeSeat() {
         var id = new SeatId(link.target());
         Optional<Seat> seat = state.seat(id);
-        Optional<WaitlistEntry> entry = entry();
+        Optional<WaitlistEntry> entry = waitlistEntry();
         if (entry.isEmpty()) {
-            return nothing(linked(seat, Optional.empty())
+            return withoutCommand(possibleAction(seat, Optional.empty())
                     .refused(new Failure.Rejected(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected())));
         }
-        List<Slot> wanted = wanted(entry.get());
-        var party = new PartyWish(entry.get().needs().map(SeatNeeds::people).orElse(1), List.of());
+        List<Slot> slots = candidateSlots(entry.get());
+        var party = new PartyRequest(
+                entry.get().requirements().map(SeatRequirements::people).orElse(1), List.of());
         return state.reservationsOf(link.user()).stream()
                 .filter(each -> each.seat().equals(id) && each.status().isOpen())
                 .map(Reservation::slot)
-                .filter(wanted.getFirst()::overlaps)
+                .filter(slots.getFirst()::overlaps)
                 .findFirst()
-                .map(taken -> nothing(linked(seat, Optional.of(taken)).done()))
-                .orElseGet(() -> attempt(
-                        linked(seat, Optional.of(wanted.getFirst())),
-                        wanted.stream()
-                                .map(slot -> new SeatCommand.Reserve(link.user(), id, slot, false, party))
+                .map(taken ->
+                        withoutCommand(possibleAction(seat, Optional.of(taken)).done()))
+                .orElseGet(() -> planFirstPossible(
+                        possibleAction(seat, Optional.of(slots.getFirst())),
+                        slots.stream()
+                                .map(slot -> new LibraryCommand.Reserve(link.user(), id, slot, false, party))
                                 .toList()));
     }
 
-    private Optional<WaitlistEntry> entry() {
+    private Optional<WaitlistEntry> waitlistEntry() {
         return state.waitlistOf(link.user()).stream()
-                .filter(entry -> entry.created().equals(link.moment()))
+                .filter(entry -> entry.created().equals(link.targetTime()))
                 .findFirst();
     }
 
@@ -127,92 +129,94 @@ final class LinkPlanner {
      * Returns the slots to try, longest first: the waitlist entry's own slot, or else stays of up to the default
      * length.
      */
-    private List<Slot> wanted(WaitlistEntry entry) {
+    private List<Slot> candidateSlots(WaitlistEntry entry) {
         Instant start = entry.desired().filter(now::isBefore).orElse(now);
         return entry.end()
                 .map(Stream::of)
-                .orElseGet(
-                        () -> SeatActions.ends(state, new SeatId(link.target()), link.user(), start, SeatActions.STAY))
+                .orElseGet(() -> SeatActions.candidateEnds(
+                        state, new SeatId(link.target()), link.user(), start, SeatActions.DEFAULT_STAY))
                 .map(end -> new Slot(start, end))
                 .toList();
     }
 
-    private LinkPlan answer(Reservation reservation) {
-        Linked linked = linked(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+    private LinkPlan planAnswer(Reservation reservation) {
+        LinkedAction linked = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
         boolean accepts = link.action() == ActionLink.Action.ACCEPT_INVITATION;
         boolean wholeSeries = reservation.details().series().isPresent()
                 && reservation.party().awaitsAnswerOf(link.user());
         return reservation.party().guest(link.user()).flatMap(Guest::accepted).equals(Optional.of(accepts))
-                ? nothing(linked.done())
-                : attempt(
+                ? withoutCommand(linked.done())
+                : planFirstPossible(
                         linked,
                         List.of(new PartyCommand.AnswerInvitation(
                                 reservation.id(), link.user(), accepts, wholeSeries)));
     }
 
     /** Plans leaving the waitlist. A user who holds an offer but has not taken the seat is still on the waitlist. */
-    private LinkPlan leaveWaitlist() {
-        Linked linked = linked(Optional.empty(), Optional.empty());
-        return entry().filter(
-                        entry -> entry.notified().isEmpty() || entry.offer().isPresent())
-                .map(entry -> attempt(linked, List.of(new SeatCommand.LeaveWaitlist(entry.id()))))
-                .orElseGet(() -> nothing(linked.done()));
+    private LinkPlan planLeaveWaitlist() {
+        LinkedAction linked = possibleAction(Optional.empty(), Optional.empty());
+        return waitlistEntry()
+                .filter(entry -> entry.notified().isEmpty() || entry.offer().isPresent())
+                .map(entry -> planFirstPossible(linked, List.of(new LibraryCommand.LeaveWaitlist(entry.id()))))
+                .orElseGet(() -> withoutCommand(linked.done()));
     }
 
-    private LinkPlan change(Reservation reservation) {
-        Linked linked = linked(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+    private LinkPlan planChange(Reservation reservation) {
+        LinkedAction linked = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
         boolean isOpen = reservation.status().isOpen();
-        boolean isThere = reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
-        Optional<Proof> proof = Proofs.Target.of(state, reservation).flatMap(target -> target.byAddress(from));
+        boolean isPresent = reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
+        Optional<Proof> proof =
+                PresenceProofs.Target.of(state, reservation).flatMap(target -> target.proofByAddress(callerAddress));
         return switch (link.action()) {
             case CHECK_IN ->
-                isThere
-                        ? nothing(linked.done())
-                        : attempt(linked, List.of(new SeatCommand.CheckIn(reservation.id(), proof)));
-            case GIVE_BACK -> isOpen ? attempt(linked, List.of(end(reservation))) : nothing(linked.done());
+                isPresent
+                        ? withoutCommand(linked.done())
+                        : planFirstPossible(linked, List.of(new LibraryCommand.CheckIn(reservation.id(), proof)));
+            case GIVE_BACK ->
+                isOpen ? planFirstPossible(linked, List.of(endCommand(reservation))) : withoutCommand(linked.done());
             default ->
-                isOpen && reservation.slot().end().isAfter(link.moment())
-                        ? nothing(linked.done())
-                        : attempt(
+                isOpen && reservation.slot().end().isAfter(link.targetTime())
+                        ? withoutCommand(linked.done())
+                        : planFirstPossible(
                                 linked,
-                                SeatActions.ends(
+                                SeatActions.candidateEnds(
                                                 state,
                                                 reservation.seat(),
                                                 link.user(),
-                                                link.moment(),
-                                                SeatActions.EXTENSION)
-                                        .map(end -> new SeatCommand.ChangeEnd(reservation.id(), end))
+                                                link.targetTime(),
+                                                SeatActions.DEFAULT_EXTENSION)
+                                        .map(end -> new LibraryCommand.ChangeEnd(reservation.id(), end))
                                         .toList());
         };
     }
 
-    private static SeatCommand end(Reservation reservation) {
+    private static LibraryCommand endCommand(Reservation reservation) {
         return reservation.status() == Reservation.Status.CONFIRMED
-                ? new SeatCommand.Cancel(reservation.id())
-                : new SeatCommand.End(reservation.id());
+                ? new LibraryCommand.Cancel(reservation.id())
+                : new LibraryCommand.End(reservation.id());
     }
 
-    private Linked linked(Optional<Seat> seat, Optional<Slot> slot) {
-        return new Linked(
+    private LinkedAction possibleAction(Optional<Seat> seat, Optional<Slot> slot) {
+        return new LinkedAction(
                 link.action(), State.POSSIBLE, Optional.empty(), seat.map(each -> LinkedSeat.of(state, each)), slot);
     }
 
-    private LinkPlan nothing(Linked linked) {
+    private LinkPlan withoutCommand(LinkedAction linked) {
         return new LinkPlan(linked, actor, Optional.empty());
     }
 
-    private LinkPlan attempt(Linked linked, List<? extends SeatCommand> commands) {
-        Attempt attempt = Attempt.firstPossible(gateway, state, actor, now, commands);
-        if (attempt.refused().isPresent()) {
-            return nothing(linked.refused(attempt.refused().get()));
+    private LinkPlan planFirstPossible(LinkedAction linked, List<? extends LibraryCommand> commands) {
+        DryRun attempt = DryRun.firstAccepted(gateway, state, actor, now, commands);
+        if (attempt.refusal().isPresent()) {
+            return withoutCommand(linked.refused(attempt.refusal().get()));
         }
         Optional<Slot> slot = linked.slot();
-        if (attempt.command() instanceof SeatCommand.Reserve reserve) {
+        if (attempt.command() instanceof LibraryCommand.Reserve reserve) {
             slot = Optional.of(reserve.slot());
-        } else if (attempt.command() instanceof SeatCommand.ChangeEnd change) {
+        } else if (attempt.command() instanceof LibraryCommand.ChangeEnd change) {
             slot = slot.map(before -> new Slot(before.start(), change.end()));
         }
-        var possible = new Linked(linked.action(), State.POSSIBLE, Optional.empty(), linked.place(), slot);
+        var possible = new LinkedAction(linked.action(), State.POSSIBLE, Optional.empty(), linked.place(), slot);
         return new LinkPlan(possible, actor, Optional.of(attempt.command()));
     }
 }

@@ -1,14 +1,14 @@
 package dlsms.feature.messages;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.service.Call;
@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class LinkedActions {
 
-    private static final int PAST_SEARCHED_MAX = 200;
+    private static final int HISTORY_SEARCH_MAX = 200;
 
     private final Gateway gateway;
 
@@ -43,9 +43,9 @@ public final class LinkedActions {
     /** The display names of a seat, its area and its branch, and their time zone. */
     public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch, boolean isRoom, String timeZone) {
 
-        static LinkedSeat of(SeatState state, Seat seat) {
+        static LinkedSeat of(LibraryState state, Seat seat) {
             return new LinkedSeat(
-                    seat.shown(),
+                    seat.displayName(),
                     state.places().detailsOf(Scope.of(seat)),
                     state.places().detailsOf(new Scope(seat.branch(), "")),
                     seat.isRoom(),
@@ -60,48 +60,48 @@ public final class LinkedActions {
      * @param place empty if the link is not about a seat, or if its reservation ended long ago
      * @param slot the reservation's slot after the action
      */
-    public record Linked(
+    public record LinkedAction(
             ActionLink.Action action,
             State state,
             Optional<Problem> refused,
             Optional<LinkedSeat> place,
             Optional<Slot> slot) {
 
-        Linked done() {
-            return new Linked(action, State.DONE, Optional.empty(), place, slot);
+        LinkedAction done() {
+            return new LinkedAction(action, State.DONE, Optional.empty(), place, slot);
         }
 
-        Linked refused(Failure why) {
-            return new Linked(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot);
+        LinkedAction refused(Failure why) {
+            return new LinkedAction(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot);
         }
     }
 
     /** Returns what the link would do now. */
-    public CompletableFuture<Result<Linked>> look(Call call, String link) {
-        return plan(call, link).thenApply(result -> result.map(LinkPlan::linked));
+    public CompletableFuture<Result<LinkedAction>> preview(Call call, String link) {
+        return plan(call, link).thenApply(result -> result.map(LinkPlan::linkedAction));
     }
 
     /** Performs the link's action. Idempotent. */
-    public CompletableFuture<Result<Linked>> use(Call call, String link) {
+    public CompletableFuture<Result<LinkedAction>> perform(Call call, String link) {
         return plan(call, link)
                 .thenCompose(result -> result.then(plan -> plan.command()
                         .map(command -> gateway.propose(
-                                        call.by(plan.actor()),
+                                        call.withActor(plan.actor()),
                                         command,
-                                        answer -> plan.linked().done())
-                                .thenApply(done -> answer(plan.linked(), done)))
-                        .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linked)))));
+                                        answer -> plan.linkedAction().done())
+                                .thenApply(done -> refusalAsState(plan.linkedAction(), done)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linkedAction)))));
     }
 
     /** Shows a refusal as the link's state, because another user may have acted since the state was read. */
-    private static Result<Linked> answer(Linked linked, Result<Linked> done) {
-        return done instanceof Result.Failed<Linked>(Failure.Rejected why, Result.Basis basis)
+    private static Result<LinkedAction> refusalAsState(LinkedAction linked, Result<LinkedAction> done) {
+        return done instanceof Result.Failed<LinkedAction>(Failure.Rejected why, Result.Basis basis)
                 ? new Result.Ok<>(linked.refused(why), basis)
                 : done;
     }
 
     /** @param plan empty if the link's reservation is no longer in the state */
-    private record Found(ActionLink link, Optional<LinkPlan> plan) {}
+    private record ResolvedLink(ActionLink link, Optional<LinkPlan> plan) {}
 
     private CompletableFuture<Result<LinkPlan>> plan(Call call, String text) {
         return find(call, text, Optional.empty())
@@ -114,21 +114,21 @@ public final class LinkedActions {
     private CompletableFuture<Result<LinkPlan>> planFromHistory(Call call, String text, ActionLink link) {
         return gateway.runAsync(() -> gateway.machine()
                         .past(new ReservationId(link.target()))
-                        .map(named -> named.latestOfStay(gateway.machine().pastOf(named.user(), PAST_SEARCHED_MAX))
+                        .map(named -> named.latestOfStay(gateway.machine().pastOf(named.user(), HISTORY_SEARCH_MAX))
                                 .orElse(named)))
                 .thenCompose(past -> find(call, text, past)
                         .thenApply(result ->
                                 result.map(found -> found.plan().orElseGet(() -> LinkPlan.ofPast(link, past)))));
     }
 
-    private CompletableFuture<Result<Found>> find(Call call, String text, Optional<Reservation> past) {
+    private CompletableFuture<Result<ResolvedLink>> find(Call call, String text, Optional<Reservation> past) {
         return gateway.read(
                         call,
-                        state -> ActionLinks.read(text)
+                        state -> ActionLinks.parse(text)
                                 .flatMap(link -> state.user(link.user())
                                         .filter(user -> isValid(text, user))
-                                        .map(user -> new LinkPlanner(gateway, state, link, user, call.from()))
-                                        .map(planner -> new Found(link, planner.plan(past)))))
+                                        .map(user -> new LinkPlanner(gateway, state, link, user, call.address()))
+                                        .map(planner -> new ResolvedLink(link, planner.plan(past)))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)));
     }
 

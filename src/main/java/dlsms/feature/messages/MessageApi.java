@@ -1,15 +1,16 @@
 package dlsms.feature.messages;
 
 import com.google.protobuf.Empty;
-import dlsms.core.seat.MessageChoices;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.PushSubscription;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.User;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.Accounts;
-import dlsms.feature.account.LogIns;
+import dlsms.feature.account.SignInFlow;
+import dlsms.feature.messages.push.PushSubscriptions;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
@@ -44,21 +45,21 @@ import java.util.function.BiFunction;
 public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase {
 
     private final dlsms.feature.messages.MessageSettings settings;
-    private final PushSubscriptions browsers;
+    private final PushSubscriptions subscriptions;
     private final LinkedActions links;
     private final Accounts accounts;
-    private final LogIns logIns;
+    private final SignInFlow signIns;
 
     public MessageApi(
             dlsms.feature.messages.MessageSettings settings,
-            PushSubscriptions browsers,
+            PushSubscriptions subscriptions,
             LinkedActions links,
             Access access) {
         this.settings = settings;
-        this.browsers = browsers;
+        this.subscriptions = subscriptions;
         this.links = links;
         this.accounts = access.accounts();
-        this.logIns = access.logIns();
+        this.signIns = access.logIns();
     }
 
     @Override
@@ -81,15 +82,15 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                         .then(choices -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
-                                user -> settings.choose(incoming.call(""), user, language, pageLanguage, choices))),
+                                user -> settings.update(incoming.call(""), user, language, pageLanguage, choices))),
                 this::message);
     }
 
-    private static Result<Map<MessageChoices.Group, Set<MessageChannel>>> choices(List<MessageChoice> choices) {
-        Map<MessageChoices.Group, Set<MessageChannel>> chosen = new EnumMap<>(MessageChoices.Group.class);
+    private static Result<Map<MessagePreferences.Group, Set<MessageChannel>>> choices(List<MessageChoice> choices) {
+        Map<MessagePreferences.Group, Set<MessageChannel>> chosen = new EnumMap<>(MessagePreferences.Group.class);
         for (MessageChoice choice : choices) {
             if (choice.getTopic().getNumber() <= 0) {
-                return bad("a choice needs a topic");
+                return invalidChoices("a choice needs a topic");
             }
             Set<MessageChannel> channels = EnumSet.noneOf(MessageChannel.class);
             if (choice.getMail()) {
@@ -98,15 +99,15 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
             if (choice.getPhone()) {
                 channels.add(MessageChannel.PHONE);
             }
-            if (chosen.put(MessageChoices.Group.valueOf(choice.getTopic().name()), channels) != null) {
-                return bad("there are two choices for " + choice.getTopic());
+            if (chosen.put(MessagePreferences.Group.valueOf(choice.getTopic().name()), channels) != null) {
+                return invalidChoices("there are two choices for " + choice.getTopic());
             }
         }
         return Result.ok(chosen);
     }
 
-    private static <T> Result<T> bad(String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "choices", text));
+    private static <T> Result<T> invalidChoices(String text) {
+        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "choices", text));
     }
 
     @Override
@@ -127,8 +128,8 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> logIns.checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword())
-                                .thenCompose(result -> result.then(knowsPassword -> settings.confirm(
+                        user -> signIns.checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword())
+                                .thenCompose(result -> result.then(knowsPassword -> settings.confirmEmail(
                                         incoming.call(""),
                                         user,
                                         request.getEmail(),
@@ -143,19 +144,19 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 to,
                 incoming -> accounts.withUser(
                                 incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user))
-                        .thenCompose(result -> result.then(user -> settings.resume(incoming.call(""), user))),
+                        .thenCompose(result -> result.then(user -> settings.resumeMail(incoming.call(""), user))),
                 this::message);
     }
 
     private MessageSettings message(User user) {
         var message = MessageSettings.newBuilder()
-                .setEmail(user.standing().profile().get(ProfileField.EMAIL))
-                .setLanguage(user.standing().profile().get(ProfileField.LANGUAGE))
+                .setEmail(user.details().profile().get(ProfileField.EMAIL))
+                .setLanguage(user.details().profile().get(ProfileField.LANGUAGE))
                 .setSendsMail(settings.sendsMail())
-                .setPushKey(browsers.publicKey());
-        user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
-        for (MessageChoices.Group group : MessageChoices.Group.values()) {
-            Set<MessageChannel> channels = MessageChoices.of(user, group);
+                .setPushKey(subscriptions.publicKey());
+        user.details().profile().bouncedAt().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
+        for (MessagePreferences.Group group : MessagePreferences.Group.values()) {
+            Set<MessageChannel> channels = MessagePreferences.channelsFor(user, group);
             message.addChoices(MessageChoice.newBuilder()
                     .setTopic(MessageChoice.Topic.valueOf(group.name()))
                     .setMail(channels.contains(MessageChannel.MAIL))
@@ -167,20 +168,20 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     @Override
     public void addPushSubscription(AddPushSubscriptionRequest request, StreamObserver<Empty> to) {
         var keys = new PushSubscription.Keys(request.getP256Dh(), request.getAuth());
-        forOwn(request.getUser(), to, (call, user) -> browsers.add(call, user, request.getEndpoint(), keys));
+        runForUser(request.getUser(), to, (call, user) -> subscriptions.add(call, user, request.getEndpoint(), keys));
     }
 
     @Override
     public void removePushSubscription(RemovePushSubscriptionRequest request, StreamObserver<Empty> to) {
-        forOwn(request.getUser(), to, (call, user) -> browsers.remove(call, user, request.getEndpoint()));
+        runForUser(request.getUser(), to, (call, user) -> subscriptions.remove(call, user, request.getEndpoint()));
     }
 
     @Override
     public void sendTestNotification(SendTestNotificationRequest request, StreamObserver<Empty> to) {
-        forOwn(request.getUser(), to, browsers::test);
+        runForUser(request.getUser(), to, subscriptions::sendTest);
     }
 
-    private void forOwn(
+    private void runForUser(
             String account,
             StreamObserver<Empty> to,
             BiFunction<Call, UserId, CompletableFuture<Result<Inputs.Success>>> work) {
@@ -192,15 +193,15 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void getActionLink(GetActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.look(incoming.read(), request.getLink()), MessageApi::message);
+        Replies.send(to, incoming -> links.preview(incoming.read(), request.getLink()), MessageApi::message);
     }
 
     @Override
     public void useActionLink(UseActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.use(incoming.call(""), request.getLink()), MessageApi::message);
+        Replies.send(to, incoming -> links.perform(incoming.call(""), request.getLink()), MessageApi::message);
     }
 
-    private static ActionLink message(LinkedActions.Linked linked) {
+    private static ActionLink message(LinkedActions.LinkedAction linked) {
         var message = ActionLink.newBuilder()
                 .setAction(ActionLink.Action.valueOf(linked.action().name()))
                 .setState(ActionLink.State.valueOf(linked.state().name()));
@@ -212,10 +213,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 .ifPresent(place -> message.setSeat(place.seat())
                         .setGroupRoom(place.isRoom())
                         .setTimeZone(place.timeZone())
-                        .setArea(place.area().shown())
-                        .setBranch(place.branch().shown())
-                        .putAllAreaNames(place.area().localNames())
-                        .putAllBranchNames(place.branch().localNames()));
+                        .setArea(place.area().displayName())
+                        .setBranch(place.branch().displayName())
+                        .putAllAreaNames(place.area().translatedNames())
+                        .putAllBranchNames(place.branch().translatedNames()));
         linked.slot()
                 .ifPresent(slot -> message.setStartTime(Convert.timestamp(slot.start()))
                         .setEndTime(Convert.timestamp(slot.end())));

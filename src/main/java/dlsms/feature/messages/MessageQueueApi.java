@@ -1,8 +1,9 @@
 package dlsms.feature.messages;
 
 import com.google.protobuf.Empty;
-import dlsms.core.seat.MessageProgress;
-import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.feature.messages.webhook.WebhookRequest;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.Announcement;
@@ -46,13 +47,13 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 : CompletableFuture.completedFuture(Optional.empty());
         Replies.send(
                 to,
-                incoming -> queues.waiting(incoming.read())
+                incoming -> queues.status(incoming.read())
                         .thenCombine(
                                 mailProblem, (result, problem) -> result.map(waiting -> response(waiting, problem))),
                 response -> response);
     }
 
-    private ListWaitingMessagesResponse response(MessageQueues.Waiting waiting, Optional<String> mailProblem) {
+    private ListWaitingMessagesResponse response(MessageQueues.QueueStatus waiting, Optional<String> mailProblem) {
         return ListWaitingMessagesResponse.newBuilder()
                 .addAllMessages(
                         waiting.listed().stream().map(MessageQueueApi::message).toList())
@@ -64,7 +65,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 .build();
     }
 
-    public static WaitingMessage message(dlsms.core.seat.QueuedMessage message) {
+    public static WaitingMessage message(dlsms.core.model.QueuedMessage message) {
         return WaitingMessage.newBuilder()
                 .setId(message.id())
                 .setChannel(
@@ -84,7 +85,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void listAnnouncements(ListAnnouncementsRequest request, StreamObserver<ListAnnouncementsResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.announced(incoming.read()),
+                incoming -> queues.recentAnnouncements(incoming.read()),
                 found -> ListAnnouncementsResponse.newBuilder()
                         .setSendsMessages(found.isPresent())
                         .setMailOff(!queues.hasMailServer())
@@ -94,8 +95,8 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                         .build());
     }
 
-    private static Announcement announcement(MessageQueues.Announced announced) {
-        dlsms.core.seat.Announcement step = announced.announcement();
+    private static Announcement announcement(MessageQueues.AnnouncementStatus announced) {
+        dlsms.core.model.Announcement step = announced.announcement();
         return Announcement.newBuilder()
                 .setTime(Convert.timestamp(step.time()))
                 .setReason(step.reason())
@@ -109,7 +110,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void retryMessages(RetryMessagesRequest request, StreamObserver<RetryMessagesResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.retry(incoming.resolving(request)),
+                incoming -> queues.retry(incoming.callWithInputHash(request)),
                 count -> RetryMessagesResponse.newBuilder().setMessages(count).build());
     }
 
@@ -125,7 +126,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                         .build());
     }
 
-    private static Webhook.Builder webhook(dlsms.core.seat.Webhook webhook) {
+    private static Webhook.Builder webhook(dlsms.core.model.Webhook webhook) {
         return Webhook.newBuilder()
                 .setName(webhook.name())
                 .setUrl(webhook.url())
@@ -138,7 +139,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
 
     @Override
     public void createWebhook(CreateWebhookRequest request, StreamObserver<Webhook> to) {
-        var wanted = new WebhookRequest(
+        var webhookRequest = new WebhookRequest(
                 request.getName(),
                 request.getUrl(),
                 request.getExtraKindsList(),
@@ -146,7 +147,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 request.hasToken() ? Optional.of(request.getToken()) : Optional.empty());
         Replies.send(
                 to,
-                incoming -> queues.set(incoming.resolving(request), wanted),
+                incoming -> queues.setWebhook(incoming.callWithInputHash(request), webhookRequest),
                 webhook -> webhook(webhook).setSecret(webhook.secret()).build());
     }
 
@@ -154,7 +155,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void deleteWebhook(DeleteWebhookRequest request, StreamObserver<Empty> to) {
         Replies.send(
                 to,
-                incoming -> queues.remove(incoming.resolving(request), request.getWebhook()),
+                incoming -> queues.removeWebhook(incoming.callWithInputHash(request), request.getWebhook()),
                 name -> Empty.getDefaultInstance());
     }
 
@@ -162,7 +163,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void testWebhook(TestWebhookRequest request, StreamObserver<TestWebhookResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.test(incoming.read(), request.getWebhook()),
+                incoming -> queues.testWebhook(incoming.read(), request.getWebhook()),
                 problem -> TestWebhookResponse.newBuilder().setProblem(problem).build());
     }
 
@@ -171,7 +172,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
         Replies.send(
                 to,
                 incoming -> Convert.instant("from_time", request.getFromTime())
-                        .then(from -> queues.replay(incoming.resolving(request), request.getWebhook(), from)),
+                        .then(from -> queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from)),
                 replayed -> {
                     var response = ReplayWebhookResponse.newBuilder().setMessages(replayed.messages());
                     replayed.next().map(Convert::timestamp).ifPresent(response::setNextTime);

@@ -1,14 +1,19 @@
 package dlsms.feature.messages;
 
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.MessageProgress;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.state.MessageQueue;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.MessageQueue;
 import dlsms.core.statemachine.PersonalNotices;
+import dlsms.feature.messages.delivery.MessageDispatcher;
+import dlsms.feature.messages.delivery.MessageFactory;
+import dlsms.feature.messages.mail.MailSender;
+import dlsms.feature.messages.webhook.WebhookRequest;
+import dlsms.feature.messages.webhook.WebhookSender;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -27,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 public final class MessageQueues {
 
     private static final int LISTED_MAX = 100;
-    private static final Duration ANNOUNCED_AGE_MAX = Duration.ofDays(1);
+    private static final Duration ANNOUNCEMENT_AGE_MAX = Duration.ofDays(1);
     private static final int RETRIED_MAX = 1_000;
     private static final int REPLAYED_MAX = 10_000;
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
@@ -58,21 +63,21 @@ public final class MessageQueues {
      * @param listed a selection of the queued messages, those with failed attempts first
      * @param progress the totals of sent and dropped messages
      */
-    public record Waiting(List<QueuedMessage> listed, int total, Optional<MessageProgress> progress) {
+    public record QueueStatus(List<QueuedMessage> listed, int total, Optional<MessageProgress> progress) {
 
         /** Returns a copy that lists at most {@link #LISTED_MAX} messages. */
-        private Waiting shortened() {
-            return new Waiting(
+        private QueueStatus truncate() {
+            return new QueueStatus(
                     listed.stream().sorted(PROBLEMS_FIRST).limit(LISTED_MAX).toList(), total, progress);
         }
     }
 
-    public CompletableFuture<Result<Waiting>> waiting(Call call) {
+    public CompletableFuture<Result<QueueStatus>> status(Call call) {
         return gateway.read(call, state -> {
                     MessageQueue queue = state.messages();
-                    return new Waiting(List.copyOf(queue.all()), queue.size(), queue.progress());
+                    return new QueueStatus(List.copyOf(queue.all()), queue.size(), queue.progress());
                 })
-                .thenCompose(result -> result.then(all -> gateway.runAsync(() -> Result.ok(all.shortened()))));
+                .thenCompose(result -> result.then(all -> gateway.runAsync(() -> Result.ok(all.truncate()))));
     }
 
     public boolean hasMailServer() {
@@ -85,29 +90,32 @@ public final class MessageQueues {
     }
 
     /** @param waiting the number of people who have not been notified yet and whose message is still queued */
-    public record Announced(Announcement announcement, int waiting) {}
+    public record AnnouncementStatus(Announcement announcement, int waiting) {}
 
     /** Returns recent staff changes that affected several people, or empty if messaging was never enabled. */
-    public CompletableFuture<Result<Optional<List<Announced>>>> announced(Call call) {
-        Instant since = gateway.now().minus(ANNOUNCED_AGE_MAX);
-        return gateway.read(call, state -> state.messages().progress().map(any -> Recent.of(state.messages(), since)))
-                .thenCompose(result ->
-                        result.then(recent -> gateway.runAsync(() -> Result.ok(recent.map(Recent::counted)))));
+    public CompletableFuture<Result<Optional<List<AnnouncementStatus>>>> recentAnnouncements(Call call) {
+        Instant since = gateway.now().minus(ANNOUNCEMENT_AGE_MAX);
+        return gateway.read(
+                        call,
+                        state -> state.messages().progress().map(any -> QueueSnapshot.of(state.messages(), since)))
+                .thenCompose(result -> result.then(
+                        recent -> gateway.runAsync(() -> Result.ok(recent.map(QueueSnapshot::toStatuses)))));
     }
 
     /** A copy of the queue, taken on the main loop so that another thread can do the counting. */
-    private record Recent(List<Announcement> announcements, List<QueuedMessage> waiting) {
+    private record QueueSnapshot(List<Announcement> announcements, List<QueuedMessage> waiting) {
 
-        static Recent of(MessageQueue queue, Instant since) {
+        static QueueSnapshot of(MessageQueue queue, Instant since) {
             List<Announcement> recent = queue.announcements().stream()
-                    .filter(each -> each.isForMany() && each.time().isAfter(since))
+                    .filter(each -> each.affectsSeveralUsers() && each.time().isAfter(since))
                     .toList();
-            return new Recent(recent, recent.isEmpty() ? List.of() : List.copyOf(queue.all()));
+            return new QueueSnapshot(recent, recent.isEmpty() ? List.of() : List.copyOf(queue.all()));
         }
 
-        List<Announced> counted() {
+        List<AnnouncementStatus> toStatuses() {
             return announcements.stream()
-                    .map(each -> new Announced(each, each.reachedBy(waiting).size()))
+                    .map(each ->
+                            new AnnouncementStatus(each, each.reachedBy(waiting).size()))
                     .toList();
         }
     }
@@ -137,34 +145,34 @@ public final class MessageQueues {
      *
      * @param extraKinds the names of the optional kinds of notice that it receives, in any case
      */
-    public CompletableFuture<Result<Webhook>> set(Call call, String name, String url, List<String> extraKinds) {
-        return set(call, new WebhookRequest(name, url, extraKinds, Optional.empty(), Optional.empty()));
+    public CompletableFuture<Result<Webhook>> setWebhook(Call call, String name, String url, List<String> extraKinds) {
+        return setWebhook(call, new WebhookRequest(name, url, extraKinds, Optional.empty(), Optional.empty()));
     }
 
-    CompletableFuture<Result<Webhook>> set(Call call, WebhookRequest request) {
-        return Inputs.check(request.problem(sender))
+    CompletableFuture<Result<Webhook>> setWebhook(Call call, WebhookRequest request) {
+        return Inputs.check(request.validate(sender))
                 .then(valid -> gateway.read(call, state -> state.messages().webhook(request.name())))
                 .thenCompose(result -> result.then(replaced -> {
                     Webhook webhook =
-                            request.webhook(replaced, gateway.machine().level(), gateway.now());
+                            request.toWebhook(replaced, gateway.machine().level(), gateway.now());
                     return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
                 }))
                 // A retry has made a secret of its own, which was not stored.
                 .thenCompose(result -> result.basis().replayed()
-                        ? result.thenShow(unused -> find(call.here(result.index()), request.name()))
+                        ? result.thenRead(unused -> findWebhook(call.withLocalRead(result.index()), request.name()))
                         : CompletableFuture.completedFuture(result));
     }
 
     /** Removes a webhook, and returns its name. */
-    public CompletableFuture<Result<String>> remove(Call call, String name) {
-        CompletableFuture<Result<String>> attempt = find(call, name)
+    public CompletableFuture<Result<String>> removeWebhook(Call call, String name) {
+        CompletableFuture<Result<String>> attempt = findWebhook(call, name)
                 .thenCompose(result -> result.then(
                         webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> name)));
         return gateway.orFirstOutcome(
                 call, attempt, first -> CompletableFuture.completedFuture(first.map(outcome -> name)));
     }
 
-    private CompletableFuture<Result<Webhook>> find(Call call, String name) {
+    private CompletableFuture<Result<Webhook>> findWebhook(Call call, String name) {
         return gateway.read(call, state -> state.messages().webhook(name))
                 .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
                         .orElseGet(() -> Result.failed(
@@ -172,70 +180,76 @@ public final class MessageQueues {
     }
 
     /** Sends a test message to a webhook. Returns the error, or an empty string if the receiver accepted it. */
-    public CompletableFuture<Result<String>> test(Call call, String name) {
-        return find(call, name)
-                .thenCompose(result -> result.then(webhook -> gateway.runAsync(() -> Result.ok(test(webhook)))));
+    public CompletableFuture<Result<String>> testWebhook(Call call, String name) {
+        return findWebhook(call, name)
+                .thenCompose(result -> result.then(webhook -> gateway.runAsync(() -> Result.ok(testWebhook(webhook)))));
     }
 
-    private String test(Webhook webhook) {
+    private String testWebhook(Webhook webhook) {
         if (sender.isEmpty()) {
             return "this node's option --webhook-hosts names no host";
         }
-        return sender.get().test(webhook, "test-" + UUID.randomUUID()).failure().orElse("");
+        return sender.get()
+                .sendTest(webhook, "test-" + UUID.randomUUID())
+                .failure()
+                .orElse("");
     }
 
     /** @param next the time from which to replay the remaining notices; empty if all were replayed */
-    public record Replayed(int messages, Optional<Instant> next) {}
+    public record ReplayResult(int messages, Optional<Instant> next) {}
 
-    public CompletableFuture<Result<Replayed>> replay(Call call, String name, Instant from) {
-        return find(call, name)
-                .thenApply(result -> result.flatMap(MessageQueues::on))
-                .thenCompose(result -> result.then(webhook ->
-                        gateway.runAsync(() -> since(from, webhook)).thenCompose(found -> replay(call, name, found))));
+    public CompletableFuture<Result<ReplayResult>> replay(Call call, String name, Instant from) {
+        return findWebhook(call, name)
+                .thenApply(result -> result.flatMap(MessageQueues::requireEnabled))
+                .thenCompose(result -> result.then(webhook -> gateway.runAsync(() -> noticesSince(from, webhook))
+                        .thenCompose(found -> replay(call, name, found))));
     }
 
-    private static Result<Webhook> on(Webhook webhook) {
-        return webhook.isOn()
+    private static Result<Webhook> requireEnabled(Webhook webhook) {
+        return webhook.isEnabled()
                 ? Result.ok(webhook)
                 : Result.failed(new Failure.NotNow(
                         "webhook " + webhook.name() + " is switched off. Add it again first: " + webhook.problem()));
     }
 
-    private List<PersonalNotice> since(Instant from, Webhook webhook) {
+    private List<PersonalNotice> noticesSince(Instant from, Webhook webhook) {
         var found = new ArrayList<PersonalNotice>();
         long index = 0;
         long applied = gateway.appliedIndex();
         while (index < applied && found.size() <= REPLAYED_MAX) {
             PersonalNotices.Batch batch = notices.forMessages(index, user -> webhook.ownActions());
             batch.notices().stream()
-                    .filter(notice -> webhook.wants(notice) && !notice.time().isBefore(from))
+                    .filter(notice ->
+                            webhook.isSubscribedTo(notice) && !notice.time().isBefore(from))
                     .forEach(found::add);
             index = Math.max(index + 1, batch.through());
         }
         return found;
     }
 
-    private CompletableFuture<Result<Replayed>> replay(Call call, String name, List<PersonalNotice> found) {
-        List<PersonalNotice> repeated = found.subList(0, Math.min(found.size(), REPLAYED_MAX));
+    private CompletableFuture<Result<ReplayResult>> replay(Call call, String name, List<PersonalNotice> found) {
+        List<PersonalNotice> selected = found.subList(0, Math.min(found.size(), REPLAYED_MAX));
         Optional<Instant> next = found.size() > REPLAYED_MAX
                 ? Optional.of(found.get(REPLAYED_MAX).time())
                 : Optional.empty();
         CompletableFuture<Result<Integer>> queued = CompletableFuture.completedFuture(Result.ok(0));
-        for (int at = 0; at < repeated.size(); at += MESSAGES_PER_ENTRY_MAX) {
-            List<PersonalNotice> part = repeated.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, repeated.size()));
-            Call step = at == 0 ? call : call.part(Integer.toString(at)).withInputHash(call.inputHash());
-            queued = queued.thenCompose(before -> before.then(count -> queue(step, name, part)));
+        for (int offset = 0; offset < selected.size(); offset += MESSAGES_PER_ENTRY_MAX) {
+            List<PersonalNotice> part =
+                    selected.subList(offset, Math.min(offset + MESSAGES_PER_ENTRY_MAX, selected.size()));
+            Call step =
+                    offset == 0 ? call : call.forStep(Integer.toString(offset)).withInputHash(call.inputHash());
+            queued = queued.thenCompose(before -> before.then(count -> enqueue(step, name, part)));
         }
-        return queued.thenApply(result -> result.map(count -> new Replayed(repeated.size(), next)));
+        return queued.thenApply(result -> result.map(count -> new ReplayResult(selected.size(), next)));
     }
 
-    private CompletableFuture<Result<Integer>> queue(Call call, String name, List<PersonalNotice> part) {
+    private CompletableFuture<Result<Integer>> enqueue(Call call, String name, List<PersonalNotice> part) {
         Instant now = gateway.now();
         List<QueuedMessage> messages = part.stream()
-                .map(notice -> MessageMaker.toWebhook(
+                .map(notice -> MessageFactory.toWebhook(
                         name,
-                        MessageMaker.storable(notice, gateway.machine().level()),
-                        MessageMaker.idIn(
+                        MessageFactory.forLevel(notice, gateway.machine().level()),
+                        MessageFactory.withClusterPrefix(
                                 gateway.machine().cluster(), notice.id().toString()),
                         now))
                 .toList();
@@ -243,10 +257,10 @@ public final class MessageQueues {
     }
 
     /** Reads a webhook from the current state, so that the sender always signs with the newest secret. */
-    public static Optional<Webhook> known(Gateway gateway, String name) {
-        return Dispatch.value(gateway.read(
-                        Call.bySystem("", Dispatch.TIMEOUT),
-                        (SeatState state) -> state.messages().webhook(name))
+    public static Optional<Webhook> currentWebhook(Gateway gateway, String name) {
+        return MessageDispatcher.valueOrThrow(gateway.read(
+                        Call.bySystem("", MessageDispatcher.TIMEOUT),
+                        (LibraryState state) -> state.messages().webhook(name))
                 .join());
     }
 }

@@ -1,24 +1,25 @@
 package dlsms.feature.messages;
 
-import dlsms.core.seat.MessageChoices;
-import dlsms.core.seat.Profile;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.messages.mail.EmailCodeSender;
 import dlsms.integration.auth.EmailCodes;
 import dlsms.integration.auth.ResetCodes;
 import dlsms.integration.language.LanguageTags;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.util.Map;
 import java.util.Optional;
@@ -58,60 +59,63 @@ public final class MessageSettings {
      * @param language empty to leave the language unchanged
      * @param choices the channels for each topic to change; other topics are left unchanged
      */
-    public CompletableFuture<Result<User>> choose(
-            Call call, UserId user, Optional<String> language, Map<MessageChoices.Group, Set<MessageChannel>> choices) {
-        return choose(call, user, language, Optional.empty(), choices);
+    public CompletableFuture<Result<User>> update(
+            Call call,
+            UserId user,
+            Optional<String> language,
+            Map<MessagePreferences.Group, Set<MessageChannel>> choices) {
+        return update(call, user, language, Optional.empty(), choices);
     }
 
     /** @param pageLanguage the language in which the user sees the pages; empty to leave it unchanged */
-    CompletableFuture<Result<User>> choose(
+    CompletableFuture<Result<User>> update(
             Call call,
             UserId user,
             Optional<String> language,
             Optional<String> pageLanguage,
-            Map<MessageChoices.Group, Set<MessageChannel>> choices) {
+            Map<MessagePreferences.Group, Set<MessageChannel>> choices) {
         var texts = new TreeMap<ProfileField, String>();
         language.ifPresent(text -> texts.put(ProfileField.LANGUAGE, text));
         if (!choices.isEmpty()) {
-            texts.put(ProfileField.MESSAGES, MessageChoices.text(choices));
+            texts.put(ProfileField.MESSAGES, MessagePreferences.format(choices));
         }
         Optional<String> tag =
-                pageLanguage.flatMap(typed -> typed.isEmpty() ? pageLanguage : LanguageTags.standard(typed));
-        Optional<Failure> noTag = pageLanguage.isPresent() && tag.isEmpty()
-                ? Optional.of(Inputs.bad("page_language", "page_language " + LanguageTags.RULE))
+                pageLanguage.flatMap(input -> input.isEmpty() ? pageLanguage : LanguageTags.normalize(input));
+        Optional<Failure> invalidTag = pageLanguage.isPresent() && tag.isEmpty()
+                ? Optional.of(Inputs.invalid("page_language", "page_language " + LanguageTags.INVALID_MESSAGE))
                 : Optional.empty();
-        var command = new SeatCommand.ChooseMessages(user, texts, false, tag);
-        return Inputs.check(Inputs.mayAskFor(call, user), Inputs.texts(texts), noTag)
+        var command = new LibraryCommand.ChooseMessages(user, texts, false, tag);
+        return Inputs.check(Inputs.checkActsFor(call, user), Inputs.texts(texts), invalidTag)
                 .then(valid -> gateway.change(call, command, User.class));
     }
 
     /** Resumes sending emails to the user's address after a bounce. */
-    public CompletableFuture<Result<User>> resume(Call call, User user) {
-        String email = user.standing().profile().get(ProfileField.EMAIL);
-        return gateway.change(call, new SeatCommand.MarkAddress(user.id(), email, false), User.class);
+    public CompletableFuture<Result<User>> resumeMail(Call call, User user) {
+        String email = user.details().profile().get(ProfileField.EMAIL);
+        return gateway.change(call, new LibraryCommand.MarkAddress(user.id(), email, false), User.class);
     }
 
     /** Sends a confirmation code to an email address that the caller has entered. */
     public CompletableFuture<Result<Inputs.Success>> sendCode(Call call, UserId user, String email) {
         String address = TypedText.clean(email);
         return Inputs.check(
-                        requireOwn(call, user),
+                        requireOwnAccount(call, user),
                         Inputs.required(TextRule.EMAIL, email),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
                         mails.isEmpty() ? Optional.of(new Failure.SwitchedOff(Failure.Feature.MAIL)) : Optional.empty(),
-                        refused(EmailCodes.Limit.SENT, user))
+                        checkLimit(EmailCodes.Limit.SENT, user))
                 .then(valid -> gateway.read(call, state -> state.user(user)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
-                .thenCompose(result -> result.then(reader -> sendCode(mails.orElseThrow(), reader, address)));
+                .thenCompose(result -> result.then(recipient -> sendCode(mails.orElseThrow(), recipient, address)));
     }
 
     /** Sends a code. An attempt during an outage doesn't use up the user's limit. */
-    private CompletableFuture<Result<Inputs.Success>> sendCode(EmailCodeSender sender, User reader, String address) {
-        codes.count(EmailCodes.Limit.SENT, reader.id());
-        return sender.send(reader, address, codes.code(reader.id(), address, gateway.now()))
+    private CompletableFuture<Result<Inputs.Success>> sendCode(EmailCodeSender sender, User recipient, String address) {
+        codes.consume(EmailCodes.Limit.SENT, recipient.id());
+        return sender.send(recipient, address, codes.code(recipient.id(), address, gateway.now()))
                 .thenApply(result -> {
                     if (sender.isDown()) {
-                        codes.refund(EmailCodes.Limit.SENT, reader.id());
+                        codes.refund(EmailCodes.Limit.SENT, recipient.id());
                     }
                     return result;
                 });
@@ -123,17 +127,17 @@ public final class MessageSettings {
      * @param email empty to remove the address
      * @param knowsPassword whether the caller has entered their password, which lets the address reset it
      */
-    public CompletableFuture<Result<User>> confirm(
+    public CompletableFuture<Result<User>> confirmEmail(
             Call call, UserId user, String email, String code, boolean knowsPassword) {
         String address = TypedText.clean(email);
-        var command = new SeatCommand.ChooseMessages(
+        var command = new LibraryCommand.ChooseMessages(
                 user,
                 new TreeMap<>(Map.of(ProfileField.EMAIL, address)),
                 !knowsPassword && !address.isEmpty() && gateway.has(Behaviour.PASSWORD_RESETS));
         return Inputs.check(
-                        requireOwn(call, user),
+                        requireOwnAccount(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
-                        address.isEmpty() ? Optional.empty() : wrong(user, address, code))
+                        address.isEmpty() ? Optional.empty() : checkCode(user, address, code))
                 .then(valid -> gateway.read(call, state -> state.user(user)))
                 .thenCompose(result -> result.then(before -> gateway.change(call, command, User.class)
                         .thenApply(changed -> changed.map(after -> {
@@ -144,37 +148,38 @@ public final class MessageSettings {
 
     /** Somebody else may have replaced the address in an unattended session. */
     private void warnOldAddress(User before, String address) {
-        if (!TypedText.same(before.standing().profile().get(ProfileField.EMAIL), address)) {
+        if (!TypedText.areEquivalent(before.details().profile().get(ProfileField.EMAIL), address)) {
             ownerMails().send(before, "address-changed");
         }
     }
 
     /** Returns the sender of warnings. It skips accounts without a working address. */
-    public OwnerMails ownerMails() {
+    public AccountOwnerMailer ownerMails() {
         return (owner, text) -> {
-            Profile profile = owner.standing().profile();
-            if (!profile.get(ProfileField.EMAIL).isEmpty() && profile.bounced().isEmpty()) {
+            Profile profile = owner.details().profile();
+            if (!profile.get(ProfileField.EMAIL).isEmpty()
+                    && profile.bouncedAt().isEmpty()) {
                 mails.ifPresent(sender -> sender.sendToOwner(owner, text, Map.of("id", owner.studentId())));
             }
         };
     }
 
-    private Optional<Failure> wrong(UserId user, String address, String code) {
-        Optional<Failure> refused = refused(EmailCodes.Limit.WRONG, user);
-        if (refused.isPresent() || codes.isCode(user, address, code, gateway.now())) {
+    private Optional<Failure> checkCode(UserId user, String address, String code) {
+        Optional<Failure> refused = checkLimit(EmailCodes.Limit.WRONG, user);
+        if (refused.isPresent() || codes.isValid(user, address, code, gateway.now())) {
             return refused;
         }
-        codes.count(EmailCodes.Limit.WRONG, user);
+        codes.consume(EmailCodes.Limit.WRONG, user);
         return Optional.of(new Failure.Rejected(Refusal.EMAIL_CODE_WRONG.rejected()));
     }
 
-    private Optional<Failure> refused(EmailCodes.Limit limit, UserId user) {
+    private Optional<Failure> checkLimit(EmailCodes.Limit limit, UserId user) {
         long millis = codes.waitMillis(limit, user);
-        return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(limit.text(), millis));
+        return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(limit.apiName(), millis));
     }
 
     /** Checks that the account is the caller's own. Staff change other users' addresses elsewhere, without a code. */
-    private static Optional<Failure> requireOwn(Call call, UserId user) {
+    private static Optional<Failure> requireOwnAccount(Call call, UserId user) {
         return call.actor().user().equals(user)
                 ? Optional.empty()
                 : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));

@@ -1,7 +1,7 @@
 package dlsms.feature.notices;
 
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.PersonalNotice;
+import dlsms.core.model.Loan;
+import dlsms.core.model.PersonalNotice;
 import dlsms.feature.account.Accounts;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -27,7 +27,7 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
         Replies.sendList(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> notices.of(incoming.read(), user)),
+                        incoming.read(), request.getUser(), user -> notices.list(incoming.read(), user)),
                 found -> ListNoticesResponse.newBuilder()
                         .addAllNotices(found.stream().map(NoticeApi::notice).toList())
                         .build());
@@ -50,7 +50,7 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                         notice.kind() == PersonalNotice.Kind.DRAW_SKIPPED
                                 ? message::setResumeTime
                                 : message::setEndTime);
-        notice.wanted()
+        notice.period()
                 .ifPresent(wanted -> message.setStartTime(Convert.timestamp(wanted.start()))
                         .setEndTime(Convert.timestamp(wanted.end())));
         notice.reservation()

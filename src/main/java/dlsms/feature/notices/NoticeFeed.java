@@ -1,8 +1,8 @@
 package dlsms.feature.notices;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -35,21 +35,21 @@ import org.slf4j.LoggerFactory;
 public final class NoticeFeed implements AutoCloseable {
 
     /** The batching interval for reading new notices and for catching up reconnected listeners. */
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(NoticeFeed.class);
 
     private final Gateway gateway;
     private final PersonalNotices notices;
-    private final ScheduledThreadPoolExecutor thread;
-    private final AtomicBoolean awake = new AtomicBoolean();
-    private final AtomicInteger listeners = new AtomicInteger();
+    private final ScheduledThreadPoolExecutor executor;
+    private final AtomicBoolean isReadScheduled = new AtomicBoolean();
+    private final AtomicInteger listenerCount = new AtomicInteger();
 
     // The listeners of each user. This field and those below are confined to the feed's thread.
-    private final Map<UserId, Set<Listening>> listening = new HashMap<>();
-    private final Set<Listening> behind = new LinkedHashSet<>();
-    private final List<Listening> catchingUp = new ArrayList<>();
-    private boolean isCatchUpPlanned;
+    private final Map<UserId, Set<Subscription>> subscriptions = new HashMap<>();
+    private final Set<Subscription> lagging = new LinkedHashSet<>();
+    private final List<Subscription> catchingUp = new ArrayList<>();
+    private boolean isCatchUpScheduled;
 
     /** The log index up to which notices have been delivered to all non-lagging listeners. */
     private long readTo;
@@ -57,17 +57,19 @@ public final class NoticeFeed implements AutoCloseable {
     public NoticeFeed(Gateway gateway, PersonalNotices notices) {
         this.gateway = gateway;
         this.notices = notices;
-        thread = new ScheduledThreadPoolExecutor(1, Threads.named("notice-feed").factory());
-        thread.setRemoveOnCancelPolicy(true);
-        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        gateway.machine().whenChanged(this::changed);
+        executor =
+                new ScheduledThreadPoolExecutor(1, Threads.named("notice-feed").factory());
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        gateway.machine().onStateChanged(this::onStateChanged);
     }
 
     /** Receives a user's notices. Called on the feed's thread, so it must not block. */
     public interface Listener {
 
         /**
-         * Returns whether the listener can take another notice. If not, it calls {@link Listening#ready} once it can.
+         * Returns whether the listener can take another notice. If not, it calls {@link Subscription#resume} once it
+         * can.
          */
         boolean isReady();
 
@@ -76,13 +78,13 @@ public final class NoticeFeed implements AutoCloseable {
          *
          * @param id the position from which the client can resume after reconnecting
          */
-        void begins(NoticeId id, UserId user);
+        void onStart(NoticeId id, UserId user);
 
-        void tell(PersonalNotice notice);
+        void onNotice(PersonalNotice notice);
     }
 
     /** The subscription of one listener to one user's notices. */
-    public final class Listening implements AutoCloseable {
+    public final class Subscription implements AutoCloseable {
 
         private final UserId user;
         private final Listener listener;
@@ -90,18 +92,18 @@ public final class NoticeFeed implements AutoCloseable {
         /** The position up to which all notices have been delivered. */
         private NoticeId deliveredTo;
 
-        private volatile boolean isBehind;
+        private volatile boolean isLagging;
 
-        private Listening(UserId user, Listener listener, NoticeId from) {
+        private Subscription(UserId user, Listener listener, NoticeId from) {
             this.user = user;
             this.listener = listener;
             this.deliveredTo = from;
         }
 
         /** Signals that the listener can take notices again. */
-        public void ready() {
-            if (isBehind) { // most listeners have missed nothing
-                run(NoticeFeed.this::planCatchUp);
+        public void resume() {
+            if (isLagging) { // most listeners have missed nothing
+                run(NoticeFeed.this::scheduleCatchUp);
             }
         }
 
@@ -110,58 +112,58 @@ public final class NoticeFeed implements AutoCloseable {
         }
 
         private void offer(PersonalNotice notice) {
-            if (isBehind || !isNew(notice)) {
+            if (isLagging || !isNew(notice)) {
                 return;
             }
             if (listener.isReady()) {
-                tell(notice);
+                deliver(notice);
             } else {
                 deliveredTo = notice.id().before();
-                fallBehind();
+                markLagging();
             }
         }
 
-        private void tell(PersonalNotice notice) {
-            listener.tell(notice);
+        private void deliver(PersonalNotice notice) {
+            listener.onNotice(notice);
             deliveredTo = notice.id();
         }
 
-        private void fallBehind() {
-            isBehind = true;
-            behind.add(this);
-            planCatchUp();
+        private void markLagging() {
+            isLagging = true;
+            lagging.add(this);
+            scheduleCatchUp();
         }
 
-        /** @param own this user's notices up to the log index {@code through} */
-        private void catchUp(List<PersonalNotice> own, long through) {
-            for (PersonalNotice notice : own) {
+        /** @param userNotices this user's notices up to the log index {@code through} */
+        private void catchUp(List<PersonalNotice> userNotices, long through) {
+            for (PersonalNotice notice : userNotices) {
                 if (isNew(notice)) {
                     if (!listener.isReady()) {
                         return;
                     }
-                    tell(notice);
+                    deliver(notice);
                 }
             }
             if (deliveredTo.index() <= through) {
                 deliveredTo = NoticeId.after(through);
             }
             if (deliveredTo.index() > readTo) {
-                isBehind = false;
-                behind.remove(this);
+                isLagging = false;
+                lagging.remove(this);
             }
         }
 
         @Override
         public void close() {
             run(() -> {
-                isBehind = false;
-                behind.remove(this);
-                Set<Listening> others = listening.getOrDefault(user, Set.of());
+                isLagging = false;
+                lagging.remove(this);
+                Set<Subscription> others = subscriptions.getOrDefault(user, Set.of());
                 if (others.remove(this)) {
-                    listeners.decrementAndGet();
+                    listenerCount.decrementAndGet();
                 }
                 if (others.isEmpty()) {
-                    listening.remove(user);
+                    subscriptions.remove(user);
                 }
             });
         }
@@ -172,45 +174,47 @@ public final class NoticeFeed implements AutoCloseable {
      *
      * @param after the id of the last notice that the caller has; empty to receive only new notices
      */
-    public CompletableFuture<Result<Listening>> listen(Call call, String after, Listener listener) {
-        return known(after)
-                .then(known -> gateway.read(call, state -> call.actor().user())
+    public CompletableFuture<Result<Subscription>> listen(Call call, String after, Listener listener) {
+        return parsePosition(after)
+                .then(resumeFrom -> gateway.read(call, state -> call.actor().user())
                         .thenCompose(result -> result.then(user -> CompletableFuture.supplyAsync(
-                                () -> new Result.Ok<>(begin(user, listener, known), result.basis()), thread))));
+                                () -> new Result.Ok<>(subscribe(user, listener, resumeFrom), result.basis()),
+                                executor))));
     }
 
     /** Subscribes a listener to a user's notices after the last applied entry, without asking the leader. */
-    public CompletableFuture<Listening> listenFromNow(UserId user, Listener listener) {
-        return CompletableFuture.supplyAsync(() -> begin(user, listener, Optional.empty()), thread);
+    public CompletableFuture<Subscription> listenFromNow(UserId user, Listener listener) {
+        return CompletableFuture.supplyAsync(() -> subscribe(user, listener, Optional.empty()), executor);
     }
 
-    private static Result<Optional<NoticeId>> known(String after) {
-        Optional<NoticeId> known = NoticeId.parse(after);
-        return known.isPresent() || after.isEmpty()
-                ? Result.ok(known)
+    private static Result<Optional<NoticeId>> parsePosition(String after) {
+        Optional<NoticeId> resumeFrom = NoticeId.parse(after);
+        return resumeFrom.isPresent() || after.isEmpty()
+                ? Result.ok(resumeFrom)
                 : Result.failed(Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE,
+                        Failure.InvalidReason.BAD_VALUE,
                         "after_id",
                         "after_id (over HTTP Last-Event-ID) must be the id of a notification"));
     }
 
-    private Listening begin(UserId user, Listener listener, Optional<NoticeId> known) {
+    private Subscription subscribe(UserId user, Listener listener, Optional<NoticeId> resumeFrom) {
         long applied = gateway.appliedIndex();
-        if (listening.isEmpty()) { // skip entries written while nobody was listening
+        if (subscriptions.isEmpty()) { // skip entries written while nobody was listening
             readTo = applied;
         }
         // A position beyond the applied index must predate a restore, so ignore it.
         NoticeId now = NoticeId.after(applied);
-        NoticeId from = known.filter(position -> position.compareTo(now) < 0).orElse(now);
-        var begun = new Listening(user, listener, from);
-        listener.begins(from, user);
-        listening.computeIfAbsent(user, key -> new LinkedHashSet<>()).add(begun);
-        listeners.incrementAndGet();
+        NoticeId from =
+                resumeFrom.filter(position -> position.compareTo(now) < 0).orElse(now);
+        var subscription = new Subscription(user, listener, from);
+        listener.onStart(from, user);
+        subscriptions.computeIfAbsent(user, key -> new LinkedHashSet<>()).add(subscription);
+        listenerCount.incrementAndGet();
         if (from.index() <= readTo) {
-            begun.fallBehind();
+            subscription.markLagging();
         }
-        changed();
-        return begun;
+        onStateChanged();
+        return subscription;
     }
 
     /** Returns a list of recent notices from the same source as this feed. */
@@ -219,37 +223,37 @@ public final class NoticeFeed implements AutoCloseable {
     }
 
     /** Returns the number of listeners of all users. */
-    public int listeners() {
-        return listeners.get();
+    public int listenerCount() {
+        return listenerCount.get();
     }
 
     // Schedules a read on the feed's thread. Runs on the main loop, so it must stay cheap.
-    private void changed() {
-        if (listeners.get() > 0 && awake.compareAndSet(false, true)) {
-            soon(this::readNew);
+    private void onStateChanged() {
+        if (listenerCount.get() > 0 && isReadScheduled.compareAndSet(false, true)) {
+            runAfterInterval(this::readNew);
         }
     }
 
     private void readNew() {
-        awake.set(false); // reset first, so that later changes trigger another read
+        isReadScheduled.set(false); // reset first, so that later changes trigger another read
         long applied = gateway.appliedIndex();
-        boolean more = true;
-        while (more && readTo < applied) {
+        boolean hasMore = true;
+        while (hasMore && readTo < applied) {
             PersonalNotices.Batch batch = notices.after(readTo);
-            batch.notices().forEach(this::tell);
-            more = batch.through() > readTo;
+            batch.notices().forEach(this::deliver);
+            hasMore = batch.through() > readTo;
             readTo = Math.max(readTo, batch.through());
         }
     }
 
-    private void tell(PersonalNotice notice) {
-        listening.getOrDefault(notice.user(), Set.of()).forEach(each -> each.offer(notice));
+    private void deliver(PersonalNotice notice) {
+        subscriptions.getOrDefault(notice.user(), Set.of()).forEach(each -> each.offer(notice));
     }
 
-    private void planCatchUp() {
-        if (!isCatchUpPlanned) {
-            isCatchUpPlanned = true;
-            soon(this::catchUp);
+    private void scheduleCatchUp() {
+        if (!isCatchUpScheduled) {
+            isCatchUpScheduled = true;
+            runAfterInterval(this::catchUp);
         }
     }
 
@@ -259,11 +263,11 @@ public final class NoticeFeed implements AutoCloseable {
      * others.
      */
     private void catchUp() {
-        catchingUp.removeIf(each -> !each.isBehind || !each.listener.isReady());
+        catchingUp.removeIf(each -> !each.isLagging || !each.listener.isReady());
         if (catchingUp.isEmpty()) {
-            behind.stream().filter(each -> each.listener.isReady()).forEach(catchingUp::add);
+            lagging.stream().filter(each -> each.listener.isReady()).forEach(catchingUp::add);
         }
-        isCatchUpPlanned = false; // reset first, so that a failed read can be retried
+        isCatchUpScheduled = false; // reset first, so that a failed read can be retried
         if (!catchingUp.isEmpty()) {
             long from = catchingUp.stream()
                             .mapToLong(each -> each.deliveredTo.index())
@@ -274,22 +278,22 @@ public final class NoticeFeed implements AutoCloseable {
             Map<UserId, List<PersonalNotice>> byUser =
                     batch.notices().stream().collect(Collectors.groupingBy(PersonalNotice::user));
             catchingUp.forEach(each -> each.catchUp(byUser.getOrDefault(each.user, List.of()), batch.through()));
-            isCatchUpPlanned = true;
+            isCatchUpScheduled = true;
             run(this::catchUp); // requeue, so that new notices go out between batches
         }
     }
 
     private void run(Runnable work) {
-        in(0, work);
+        schedule(0, work);
     }
 
-    private void soon(Runnable work) {
-        in(PACE.toMillis(), work);
+    private void runAfterInterval(Runnable work) {
+        schedule(BATCH_INTERVAL.toMillis(), work);
     }
 
-    private void in(long millis, Runnable work) {
+    private void schedule(long millis, Runnable work) {
         try {
-            thread.schedule(work, millis, TimeUnit.MILLISECONDS);
+            executor.schedule(work, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("event=notice-feed-is-over");
         }
@@ -297,6 +301,6 @@ public final class NoticeFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

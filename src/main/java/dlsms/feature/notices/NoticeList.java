@@ -1,16 +1,16 @@
 package dlsms.feature.notices;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Permission;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -35,10 +35,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class NoticeList {
 
     /** The number of most recent log entries that are searched for notices. */
-    public static final int ENTRIES_MAX = 200_000;
+    public static final int SEARCHED_ENTRIES_MAX = 200_000;
 
     /** The maximum number of cached notices, for all users together. */
-    public static final int REMEMBERED_MAX = 50_000;
+    public static final int CACHED_NOTICES_MAX = 50_000;
 
     /** The default number of notices listed for one user. */
     public static final int LISTED_MAX = 50;
@@ -50,7 +50,7 @@ public final class NoticeList {
     private final PersonalNotices notices;
 
     // Guarded by this.
-    private final Deque<PersonalNotice> remembered = new ArrayDeque<>();
+    private final Deque<PersonalNotice> cache = new ArrayDeque<>();
     private long readTo;
 
     // The cached notices of each user, newest first, complete up to indexedTo. Only writers need the lock.
@@ -64,30 +64,30 @@ public final class NoticeList {
     }
 
     /** Returns a user's recent notices, newest first. */
-    public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user) {
-        return of(call, user, LISTED_MAX);
+    public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, UserId user) {
+        return list(call, user, LISTED_MAX);
     }
 
-    public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user, int max) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
+    public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, UserId user, int max) {
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .then(valid -> gateway.read(call, state -> reader(state, user)))
-                .thenCompose(reader -> of(call, reader, max));
+                .thenCompose(reader -> list(call, reader, max));
     }
 
     /** Returns the notices as of an earlier read. Needs no further read if there are none. */
-    public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, Result<Optional<Reader>> read, int max) {
+    public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, Result<Optional<Reader>> read, int max) {
         return read.then(reader -> reader.map(this::load)
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()))
                 .thenCompose(found -> found.isEmpty()
                         ? CompletableFuture.completedFuture(read.map(any -> found))
-                        : gateway.readAfter(
+                        : gateway.readAfterWrite(
                                 call,
                                 read.map(any -> reader.orElseThrow().user().id()),
-                                (state, user) -> shown(state, call.actor(), user, found, max))));
+                                (state, user) -> visibleNotices(state, call.actor(), user, found, max))));
     }
 
     /** Call this within a read. An erased account has no notices, because their reasons may identify the person. */
-    public Optional<Reader> reader(SeatState state, UserId user) {
+    public Optional<Reader> reader(LibraryState state, UserId user) {
         return state.user(user)
                 .filter(found -> !found.isErased())
                 .map(found -> new Reader(found, state.timetable(), gateway.appliedIndex()));
@@ -111,23 +111,23 @@ public final class NoticeList {
     }
 
     private CompletableFuture<List<PersonalNotice>> load(Reader reader) {
-        return indexedTo >= reader.applied() && !reader.getsStaffNotices()
-                ? CompletableFuture.completedFuture(indexed(reader))
+        return indexedTo >= reader.appliedIndex() && !reader.receivesStaffNotices()
+                ? CompletableFuture.completedFuture(fromIndex(reader))
                 : gateway.runAsync(() -> newestFirst(reader));
     }
 
     /**
      * The state needed to list one user's notices.
      *
-     * @param applied the index of the last log entry to search
+     * @param appliedIndex the index of the last log entry to search
      */
-    public record Reader(User user, Timetable seats, long applied) {
+    public record Reader(User user, Timetable seats, long appliedIndex) {
 
-        boolean getsStaffNotices() {
+        boolean receivesStaffNotices() {
             return user.rights().has(Permission.MANAGE);
         }
 
-        boolean gets(PersonalNotice notice) {
+        boolean receives(PersonalNotice notice) {
             return notice.isForStaff()
                     ? notice.seat()
                             .flatMap(seats::seat)
@@ -139,19 +139,19 @@ public final class NoticeList {
     }
 
     /** Returns the notices that the reader may see. Invitations get the host's current name, which may be erased. */
-    private static List<PersonalNotice> shown(
-            SeatState state, Actor reader, UserId user, List<PersonalNotice> found, int max) {
+    private static List<PersonalNotice> visibleNotices(
+            LibraryState state, Actor reader, UserId user, List<PersonalNotice> found, int max) {
         return found.stream()
                 .filter(notice -> reader.maySee(user, branchOf(state, notice)))
                 .limit(max)
                 .map(notice -> notice.kind() == PersonalNotice.Kind.INVITED
-                        ? notice.because("").withHostName(state::user)
+                        ? notice.withReason("").withHostName(state::user)
                         : notice)
                 .toList();
     }
 
     /** Returns the branch that a notice concerns, or an empty string for the whole library. */
-    private static String branchOf(SeatState state, PersonalNotice notice) {
+    private static String branchOf(LibraryState state, PersonalNotice notice) {
         return notice.seat()
                 .flatMap(state::seat)
                 .map(Seat::branch)
@@ -165,7 +165,7 @@ public final class NoticeList {
                 .orElse(notice.branch());
     }
 
-    private boolean namesRemovedHost(PersonalNotice notice) {
+    private boolean hasRemovedHost(PersonalNotice notice) {
         return notice.kind() == PersonalNotice.Kind.INVITED
                 && gateway.machine()
                         .accounts()
@@ -176,73 +176,73 @@ public final class NoticeList {
      * Returns the period's waitlist waiting times that ended with a free seat and are not yet in the totals. Reads from
      * disk.
      */
-    public synchronized List<NamesCommand.Wait> waits(long applied, Slot when) {
+    public synchronized List<NameRetentionCommand.Wait> waitingTimes(long applied, Slot period) {
         readUpTo(applied);
-        return remembered.stream()
-                .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE && when.contains(notice.time()))
-                .flatMap(notice -> wait(notice).stream())
+        return cache.stream()
+                .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE && period.contains(notice.time()))
+                .flatMap(notice -> waitingTime(notice).stream())
                 .toList();
     }
 
-    private static Optional<NamesCommand.Wait> wait(PersonalNotice notice) {
+    private static Optional<NameRetentionCommand.Wait> waitingTime(PersonalNotice notice) {
         return notice.seat()
                 .flatMap(seat -> notice.since()
-                        .map(since -> new NamesCommand.Wait(seat, notice.time(), (int)
+                        .map(since -> new NameRetentionCommand.Wait(seat, notice.time(), (int)
                                 Duration.between(since, notice.time()).toMinutes())));
     }
 
     /** Evicts the cached notices that are older than {@code keep_names_days}. */
-    public synchronized void forgetOld() {
-        Instant before = gateway.machine().history().names().droppedBefore();
-        while (!remembered.isEmpty() && remembered.getFirst().time().isBefore(before)) {
-            forgetOldest();
+    public synchronized void evictExpired() {
+        Instant before = gateway.machine().history().nameRetention().droppedBefore();
+        while (!cache.isEmpty() && cache.getFirst().time().isBefore(before)) {
+            evictOldest();
         }
     }
 
     private void readUpTo(long applied) {
-        readTo = Math.max(readTo, applied - ENTRIES_MAX);
-        boolean more = true;
-        while (more && readTo < applied) {
+        readTo = Math.max(readTo, applied - SEARCHED_ENTRIES_MAX);
+        boolean hasMore = true;
+        while (hasMore && readTo < applied) {
             PersonalNotices.Batch batch = notices.after(readTo);
-            batch.notices().forEach(this::remember);
-            while (remembered.size() > REMEMBERED_MAX) {
-                forgetOldest();
+            batch.notices().forEach(this::addToCache);
+            while (cache.size() > CACHED_NOTICES_MAX) {
+                evictOldest();
             }
-            more = batch.through() > readTo;
+            hasMore = batch.through() > readTo;
             readTo = Math.max(readTo, batch.through());
         }
-        forgetOld();
+        evictExpired();
         indexedTo = readTo;
     }
 
-    private void remember(PersonalNotice notice) {
-        remembered.addLast(notice);
+    private void addToCache(PersonalNotice notice) {
+        cache.addLast(notice);
         byUser.computeIfAbsent(notice.user(), any -> new ConcurrentLinkedDeque<>())
                 .addFirst(notice);
     }
 
-    private void forgetOldest() {
-        UserId user = remembered.removeFirst().user();
-        Deque<PersonalNotice> own = byUser.get(user);
-        own.removeLast();
-        if (own.isEmpty()) {
+    private void evictOldest() {
+        UserId user = cache.removeFirst().user();
+        Deque<PersonalNotice> userNotices = byUser.get(user);
+        userNotices.removeLast();
+        if (userNotices.isEmpty()) {
             byUser.remove(user);
         }
     }
 
     private synchronized List<PersonalNotice> newestFirst(Reader reader) {
-        readUpTo(reader.applied());
-        return reader.getsStaffNotices() ? select(remembered.reversed(), reader) : indexed(reader);
+        readUpTo(reader.appliedIndex());
+        return reader.receivesStaffNotices() ? select(cache.reversed(), reader) : fromIndex(reader);
     }
 
-    private List<PersonalNotice> indexed(Reader reader) {
-        Deque<PersonalNotice> own = byUser.get(reader.user().id());
-        return own == null ? List.of() : select(own, reader);
+    private List<PersonalNotice> fromIndex(Reader reader) {
+        Deque<PersonalNotice> userNotices = byUser.get(reader.user().id());
+        return userNotices == null ? List.of() : select(userNotices, reader);
     }
 
     private List<PersonalNotice> select(Deque<PersonalNotice> candidates, Reader reader) {
         return candidates.stream()
-                .filter(notice -> reader.gets(notice) && !namesRemovedHost(notice))
+                .filter(notice -> reader.receives(notice) && !hasRemovedHost(notice))
                 .toList();
     }
 }

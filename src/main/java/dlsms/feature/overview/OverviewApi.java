@@ -1,23 +1,23 @@
 package dlsms.feature.overview;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.SeatId;
 import dlsms.feature.account.AccountApi;
 import dlsms.feature.account.Accounts;
-import dlsms.feature.messages.PushSubscriptions;
+import dlsms.feature.messages.push.PushSubscriptions;
 import dlsms.feature.notices.NoticeApi;
 import dlsms.feature.reservations.DailyDrawApi;
-import dlsms.feature.reservations.ReservationMessages;
+import dlsms.feature.reservations.ReservationProtos;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.feature.reservations.WaitlistApi;
-import dlsms.feature.seats.SeatMessages;
+import dlsms.feature.seats.SeatProtos;
 import dlsms.feature.settings.BookingRulesApi;
 import dlsms.feature.settings.LibraryApi;
 import dlsms.feature.settings.OpeningHoursApi;
-import dlsms.service.PlainText;
+import dlsms.service.SearchText;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.Area;
@@ -34,20 +34,20 @@ import java.util.List;
 public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBase {
 
     private final Overviews overviews;
-    private final PushSubscriptions browsers;
+    private final PushSubscriptions subscriptions;
     private final Accounts accounts;
 
     // All callers get the same message instances, so that the HTTP port can reuse their encoding.
     private final IdentityCache<PlaceView, PlaceOverview> places =
-            new IdentityCache<>(PlaceViews.CACHED_VIEWS_MAX, OverviewApi::place);
+            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::place);
     private final IdentityCache<PlaceView, OwnPlace> ownPlaces =
-            new IdentityCache<>(PlaceViews.CACHED_VIEWS_MAX, OverviewApi::ownPlace);
+            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::ownPlace);
 
     private record OwnPlace(Area area, BookingRules rules) {}
 
-    public OverviewApi(Overviews overviews, PushSubscriptions browsers, Accounts accounts) {
+    public OverviewApi(Overviews overviews, PushSubscriptions subscriptions, Accounts accounts) {
         this.overviews = overviews;
-        this.browsers = browsers;
+        this.subscriptions = subscriptions;
         this.accounts = accounts;
     }
 
@@ -62,7 +62,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 this::overview);
     }
 
-    private Overview overview(Overviews.Found found) {
+    private Overview overview(Overviews.OverviewData found) {
         Overviews.Snapshot snapshot = found.snapshot();
         User user = snapshot.reader().user();
         Timetable seats = snapshot.reader().seats();
@@ -72,15 +72,15 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .setLoansNeedAttention(snapshot.loans().needAttention())
                 .setOpenAllocationId(snapshot.loans().openAllocation())
                 .setDrawLosses(snapshot.draws().losses())
-                .setPushKey(browsers.publicKey())
+                .setPushKey(subscriptions.publicKey())
                 .setOutdated(found.outdated());
-        user.standing()
+        user.details()
                 .subscriptions()
                 .forEach(each -> message.addPushSubscriptionKeys(each.keys().publicKey()));
-        snapshot.reservations().forEach(each -> message.addReservations(ReservationMessages.of(each)));
-        snapshot.invitations().forEach(each -> message.addInvitations(ReservationMessages.forGuest(each, user.id())));
+        snapshot.reservations().forEach(each -> message.addReservations(ReservationProtos.of(each)));
+        snapshot.invitations().forEach(each -> message.addInvitations(ReservationProtos.forGuest(each, user.id())));
         snapshot.draws().entries().forEach(each -> message.addDrawEntries(DailyDrawApi.entry(each)));
-        for (Waitlist.Waiting each : snapshot.waiting()) {
+        for (Waitlist.EntryView each : snapshot.waitlistEntries()) {
             message.addWaitlistEntries(WaitlistApi.entry(each));
             each.entry().seat().ifPresent(seat -> addLabel(message, seats, seat));
             each.entry().offer().ifPresent(offer -> addLabel(message, seats, offer.seat()));
@@ -90,10 +90,10 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
             each.seat().ifPresent(seat -> addLabel(message, seats, seat));
         }
         for (PlaceView view : snapshot.ownPlaces()) {
-            OwnPlace own = ownPlaces.of(view);
+            OwnPlace own = ownPlaces.get(view);
             message.addOwnAreas(own.area()).addOwnRules(own.rules());
         }
-        snapshot.place().map(places::of).ifPresent(message::setPlace);
+        snapshot.place().map(places::get).ifPresent(message::setPlace);
         return message.build();
     }
 
@@ -118,14 +118,15 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .setBranch(view.area().branch())
                 .setArea(view.area().area())
                 .setBookingRules(BookingRulesApi.message(view.rules()))
-                .setOpenDays(OpeningHoursApi.days(view.calendar(), view.today(), PlaceView.DAYS));
-        catalogue.branches().forEach(each -> message.addBranches(SeatMessages.branch(each, catalogue.details())));
+                .setOpenDays(OpeningHoursApi.days(view.calendar(), view.today(), PlaceView.DAYS_SHOWN));
+        catalogue.branches().forEach(each -> message.addBranches(SeatProtos.branch(each, catalogue.details())));
         catalogue
                 .areasOf(view.area().branch())
                 .map(each -> area(catalogue, each))
-                .sorted(Comparator.comparing(Area::getName, PlainText.ORDER))
+                .sorted(Comparator.comparing(Area::getName, SearchText.NATURAL_ORDER))
                 .forEach(message::addAreas);
-        view.later().forEach((day, rules) -> message.putLaterRules(day.toString(), BookingRulesApi.message(rules)));
+        view.upcomingRules()
+                .forEach((day, rules) -> message.putLaterRules(day.toString(), BookingRulesApi.message(rules)));
         view.otherAreas().forEach(rules -> message.addOtherAreaRules(BookingRulesApi.message(rules)));
         return message.build();
     }
@@ -137,6 +138,6 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
     }
 
     private static Area area(PlaceCatalogue catalogue, Scope area) {
-        return SeatMessages.area(area, catalogue.seatCount(area), catalogue.details());
+        return SeatProtos.area(area, catalogue.seatCount(area), catalogue.details());
     }
 }

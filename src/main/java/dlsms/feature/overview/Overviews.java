@@ -1,19 +1,19 @@
 package dlsms.feature.overview;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.notices.NoticeList;
-import dlsms.feature.reservations.AgendaPlace;
+import dlsms.feature.reservations.AgendaSortKey;
 import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Rooms;
@@ -36,7 +36,7 @@ public final class Overviews {
     private final NoticeList notices;
 
     // Confined to the main loop's thread.
-    private Optional<PlaceViews> cached = Optional.empty();
+    private Optional<PlaceViewCache> cachedViews = Optional.empty();
 
     public Overviews(Gateway gateway, NoticeList notices) {
         this.gateway = gateway;
@@ -51,14 +51,14 @@ public final class Overviews {
             NoticeList.Reader reader,
             List<Reservations.Detail> reservations,
             List<Reservations.Detail> invitations,
-            List<Waitlist.Waiting> waiting,
-            DailyDraws.Own draws,
+            List<Waitlist.EntryView> waitlistEntries,
+            DailyDraws.UserEntries draws,
             LoanHints loans,
             List<PlaceView> ownPlaces,
             Optional<PlaceView> place) {}
 
     /** @param notices empty if loading them would delay the response */
-    record Found(Snapshot snapshot, Optional<List<PersonalNotice>> notices, boolean outdated) {}
+    record OverviewData(Snapshot snapshot, Optional<List<PersonalNotice>> notices, boolean outdated) {}
 
     /** Lets a page decide whether it needs to load allocations and loans. */
     record LoanHints(boolean needAttention, int openAllocation) {
@@ -69,7 +69,7 @@ public final class Overviews {
                     own.stream().anyMatch(each -> each.status() == Application.Status.OFFERED)
                             || loans.loansOf(user).anyMatch(loan -> loan.isOverdue(now)),
                     loans.recentAllocations()
-                            .filter(each -> each.takesApplications(now))
+                            .filter(each -> each.acceptsApplications(now))
                             .mapToInt(Allocation::number)
                             .filter(number -> own.stream().noneMatch(each -> each.allocation() == number))
                             .max()
@@ -77,9 +77,9 @@ public final class Overviews {
         }
     }
 
-    CompletableFuture<Result<Found>> of(Call call, UserId user, Query query) {
+    CompletableFuture<Result<OverviewData>> of(Call call, UserId user, Query query) {
         boolean outdated =
-                call.freshness().stale() && gateway.readiness().lacks().isPresent();
+                call.freshness().stale() && gateway.readiness().notReadyReason().isPresent();
         return Inputs.check(
                         Inputs.allowedIf(call.actor().user().equals(user)),
                         Inputs.text(TextRule.BRANCH, query.place().branch()),
@@ -88,21 +88,22 @@ public final class Overviews {
                         call, state -> notices.reader(state, user).map(reader -> read(state, reader, query))))
                 .thenApply(read -> read.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
                 .thenCompose(read -> read.then(snapshot -> noticesOf(call, read)
-                        .thenApply(result -> result.map(found -> new Found(snapshot, found, outdated)))));
+                        .thenApply(result -> result.map(found -> new OverviewData(snapshot, found, outdated)))));
     }
 
-    private Snapshot read(SeatState state, NoticeList.Reader reader, Query query) {
+    private Snapshot read(LibraryState state, NoticeList.Reader reader, Query query) {
         User user = reader.user();
         Instant now = gateway.now();
-        PlaceViews views = cached.filter(known -> known.isCurrent(state)).orElseGet(() -> new PlaceViews(state));
-        cached = Optional.of(views);
+        PlaceViewCache views =
+                cachedViews.filter(known -> known.isCurrent(state)).orElseGet(() -> new PlaceViewCache(state));
+        cachedViews = Optional.of(views);
         List<Reservations.Detail> reservations = state.reservationsOf(user.id()).stream()
-                .filter(each -> !AgendaPlace.of(each, now).over())
-                .sorted(Comparator.comparing(each -> AgendaPlace.of(each, now)))
+                .filter(each -> !AgendaSortKey.of(each, now).isPast())
+                .sorted(Comparator.comparing(each -> AgendaSortKey.of(each, now)))
                 .map(each -> Reservations.detail(state, each))
                 .toList();
-        List<Waitlist.Waiting> waiting = Waitlist.visible(state, Actor.of(user), user.id())
-                .map(entry -> Waitlist.Waiting.of(state, entry))
+        List<Waitlist.EntryView> waiting = Waitlist.visibleEntries(state, Actor.of(user), user.id())
+                .map(entry -> Waitlist.EntryView.of(state, entry))
                 .toList();
         List<Scope> reserved =
                 reservations.stream().map(each -> Scope.of(each.seat())).toList();
@@ -114,16 +115,16 @@ public final class Overviews {
                 .map(area -> views.of(state, area.of(group), now))
                 .toList();
         Optional<PlaceView> place = Optional.of(query)
-                .filter(asked -> !asked.ownOnly())
-                .map(asked -> views.catalogue().choose(wishes(state, asked, reserved)))
+                .filter(requested -> !requested.ownOnly())
+                .map(requested -> views.catalogue().choose(preferredPlaces(state, requested, reserved)))
                 .map(area -> views.of(state, area.of(group), now));
         var loans = LoanHints.of(state.loans(), user.id(), now);
-        DailyDraws.Own draws = DailyDraws.own(state, Actor.of(user), user.id());
+        DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
         return new Snapshot(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
     }
 
-    private static Scope areaOf(SeatState state, WaitlistEntry entry) {
+    private static Scope areaOf(LibraryState state, WaitlistEntry entry) {
         return entry.offer()
                 .map(offer -> offer.seat())
                 .or(entry::seat)
@@ -132,11 +133,11 @@ public final class Overviews {
                 .orElseGet(() -> new Scope(entry.branch(), entry.area()));
     }
 
-    private static List<Scope> wishes(SeatState state, Query query, List<Scope> reserved) {
-        Stream<Scope> asked = state.places().find(query.place()).stream();
+    private static List<Scope> preferredPlaces(LibraryState state, Query query, List<Scope> reserved) {
+        Stream<Scope> requested = state.places().find(query.place()).stream();
         return query.prefersReserved()
-                ? Stream.concat(reserved.stream(), asked).toList()
-                : Stream.concat(asked, reserved.stream()).toList();
+                ? Stream.concat(reserved.stream(), requested).toList()
+                : Stream.concat(requested, reserved.stream()).toList();
     }
 
     private CompletableFuture<Result<Optional<List<PersonalNotice>>>> noticesOf(Call call, Result<Snapshot> read) {
@@ -144,7 +145,7 @@ public final class Overviews {
             notices.loadInBackground();
             return CompletableFuture.completedFuture(read.map(any -> Optional.empty()));
         }
-        return notices.of(call, read.map(snapshot -> Optional.of(snapshot.reader())), NoticeList.LISTED_MAX)
+        return notices.list(call, read.map(snapshot -> Optional.of(snapshot.reader())), NoticeList.LISTED_MAX)
                 .thenApply(result -> result.map(Optional::of));
     }
 }

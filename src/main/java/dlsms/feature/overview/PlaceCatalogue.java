@@ -1,11 +1,11 @@
 package dlsms.feature.overview;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LibraryState;
 import dlsms.feature.seats.Seats;
-import dlsms.service.PlainText;
+import dlsms.service.SearchText;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,32 +24,33 @@ final class PlaceCatalogue {
     /** The number of seats in each area, in the order of the areas' first seats. */
     private final Map<Scope, Integer> seatCounts = new LinkedHashMap<>();
 
-    PlaceCatalogue(SeatState state) {
+    PlaceCatalogue(LibraryState state) {
         state.places().details().all().forEach(each -> details.put(each.scope(), each));
         var byId = new TreeMap<String, Seats.Branch>();
         for (Seat seat : state.seats()) {
             if (!seat.details().retired()) {
                 Seats.Branch before = byId.getOrDefault(seat.branch(), new Seats.Branch(seat.branch(), 0, 0, 0));
-                byId.put(seat.branch(), before.and(seat));
+                byId.put(seat.branch(), before.plus(seat));
                 seatCounts.merge(Scope.of(seat), 1, Integer::sum);
             }
         }
         branches = byId.values().stream()
                 .sorted(Comparator.comparing(
-                        each -> detailsOf(new Scope(each.name(), "")).shown(), PlainText.ORDER))
+                        each -> detailsOf(new Scope(each.name(), "")).displayName(), SearchText.NATURAL_ORDER))
                 .toList();
     }
 
     /**
      * Returns the area to show, or the whole library if it has no seats.
      *
-     * @param wishes best first; the first existing branch is chosen, and then the first existing area in it
+     * @param preferences best first; the first existing branch is chosen, and then the first existing area in it
      */
-    Scope choose(List<Scope> wishes) {
+    Scope choose(List<Scope> preferences) {
         return Stream.concat(
-                        wishes.stream().map(Scope::branch), branches.stream().map(Seats.Branch::name))
-                .flatMap(branch -> wishes.stream()
-                        .filter(wish -> wish.branch().equals(branch) && has(wish))
+                        preferences.stream().map(Scope::branch),
+                        branches.stream().map(Seats.Branch::name))
+                .flatMap(branch -> preferences.stream()
+                        .filter(preference -> preference.branch().equals(branch) && has(preference))
                         .findFirst()
                         .or(() -> areasOf(branch).findFirst())
                         .stream())
@@ -79,6 +80,6 @@ final class PlaceCatalogue {
     }
 
     PlaceDetails detailsOf(Scope place) {
-        return details.getOrDefault(place, PlaceDetails.none(0, place));
+        return details.getOrDefault(place, PlaceDetails.empty(0, place));
     }
 }

@@ -1,10 +1,10 @@
 package dlsms.feature.overview;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.RuleBook;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * What all users of one group see of an area on one day. Immutable.
  *
  * @param ruleDay the day whose rules apply now
- * @param later the rules of the days, from today on, on which they change
+ * @param upcomingRules the rules of the days, from today on, on which they change
  * @param otherAreas the rules of the branch's areas in which they differ from {@code rules}
  */
 record PlaceView(
@@ -24,40 +24,40 @@ record PlaceView(
         Calendar calendar,
         LocalDate today,
         LocalDate ruleDay,
-        RuleBook.InEffect rules,
-        SortedMap<LocalDate, RuleBook.InEffect> later,
+        RuleBook.EffectiveRules rules,
+        SortedMap<LocalDate, RuleBook.EffectiveRules> upcomingRules,
         List<BookingRules> otherAreas) {
 
     /** The number of days, today included, for which opening hours and rules are given. */
-    static final int DAYS = 14;
+    static final int DAYS_SHOWN = 14;
 
     /** @param scope the area and the user group */
-    static PlaceView of(SeatState state, PlaceCatalogue catalogue, Scope scope, Instant now) {
+    static PlaceView of(LibraryState state, PlaceCatalogue catalogue, Scope scope, Instant now) {
         Calendar calendar = state.calendars().at(scope.of(""));
         LocalDate today = calendar.day(now);
         LocalDate ruleDay = state.rules().day(scope, now);
-        RuleBook.InEffect rules = state.rules().asked(scope, ruleDay);
-        var later = new TreeMap<LocalDate, RuleBook.InEffect>();
-        RuleBook.InEffect before = rules;
-        for (int days = 0; days < DAYS; days++) {
-            RuleBook.InEffect then = state.rules().asked(scope, today.plusDays(days));
-            if (!then.sources().equals(before.sources())) {
-                later.put(today.plusDays(days), then);
+        RuleBook.EffectiveRules rules = state.rules().resolve(scope, ruleDay);
+        var later = new TreeMap<LocalDate, RuleBook.EffectiveRules>();
+        RuleBook.EffectiveRules before = rules;
+        for (int days = 0; days < DAYS_SHOWN; days++) {
+            RuleBook.EffectiveRules ofDay = state.rules().resolve(scope, today.plusDays(days));
+            if (!ofDay.sources().equals(before.sources())) {
+                later.put(today.plusDays(days), ofDay);
             }
-            before = then;
+            before = ofDay;
         }
         List<BookingRules> otherAreas = catalogue
                 .areasOf(scope.branch())
                 .map(other -> state.rules()
-                        .asked(other.of(scope.group()), state.rules().day(other, now)))
+                        .resolve(other.of(scope.group()), state.rules().day(other, now)))
                 .filter(other -> !other.sources().equals(rules.sources()))
-                .map(RuleBook.InEffect::rules)
+                .map(RuleBook.EffectiveRules::rules)
                 .toList();
         return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreas);
     }
 
     /** Returns whether the view is still of the current day. */
-    boolean isCurrent(SeatState state, Instant now) {
+    boolean isCurrent(LibraryState state, Instant now) {
         return today.equals(calendar.day(now)) && ruleDay.equals(state.rules().day(area, now));
     }
 }

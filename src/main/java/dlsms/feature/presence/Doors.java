@@ -1,15 +1,15 @@
 package dlsms.feature.presence;
 
+import dlsms.core.model.Actor;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.TextRule;
 import dlsms.core.rules.DoorAccess;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.TextRule;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -35,7 +35,7 @@ final class Doors {
         this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
-    private record Found(DeviceKeys.RoomDevice lock, Optional<User> holder, DoorAccess access) {}
+    private record AccessCheck(DeviceKeys.RoomDevice lock, Optional<User> holder, DoorAccess access) {}
 
     CompletableFuture<Result<DoorAccess.Reason>> open(Call call, String key, String card) {
         // A check-in is refused if the reservation has changed since the read. A second read then finds the answer.
@@ -54,30 +54,30 @@ final class Doors {
         return result instanceof Result.Failed<?> failed && failed.failure() instanceof Failure.Rejected;
     }
 
-    private CompletableFuture<Result<Found>> find(Call call, String key, String card) {
+    private CompletableFuture<Result<AccessCheck>> find(Call call, String key, String card) {
         return Inputs.check(Inputs.required(TextRule.CARD, card))
                 .then(valid -> gateway.read(call, state -> find(state, key, card)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID)));
     }
 
-    private Optional<Found> find(SeatState state, String key, String card) {
+    private Optional<AccessCheck> find(LibraryState state, String key, String card) {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.DOOR, state::user, now).flatMap(lock -> {
-            Optional<User> holder = state.userWith(ProfileField.CARD, card);
+            Optional<User> holder = state.userByField(ProfileField.CARD, card);
             return state.schedule(lock.room())
-                    .map(room -> new Found(lock, holder, DoorAccess.of(state, room, holder, now)));
+                    .map(room -> new AccessCheck(lock, holder, DoorAccess.of(state, room, holder, now)));
         });
     }
 
     /** Checks in as the card's holder, so that the rules refuse a guest who was removed since the read. */
-    private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, Found found) {
+    private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, AccessCheck found) {
         DoorAccess access = found.access();
         if (access.toCheckIn().isEmpty()) {
             return CompletableFuture.completedFuture(Result.ok(access.reason()));
         }
         User holder = found.holder().orElseThrow();
-        var command = new SeatCommand.CheckIn(access.toCheckIn().orElseThrow(), Optional.of(Proof.GATE));
-        return gateway.propose(call.by(new Actor(holder.id(), Role.STUDENT, holder.name())), command, answer -> {
+        var command = new LibraryCommand.CheckIn(access.toCheckIn().orElseThrow(), Optional.of(Proof.GATE));
+        return gateway.propose(call.withActor(new Actor(holder.id(), Role.STUDENT, holder.name())), command, answer -> {
             LOG.info(
                     "event=door-checked-in user={} seat={}",
                     found.lock().account().id(),

@@ -3,13 +3,13 @@ package dlsms.feature.presence;
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
 import dlsms.core.codec.NamedFieldCodec;
-import dlsms.core.seat.LocalName;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.value.SeatId;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.ApiKeys;
-import dlsms.feature.reservations.ReservationMessages;
+import dlsms.feature.reservations.ReservationProtos;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.RoomCalendars;
 import dlsms.integration.auth.DeviceKeys;
@@ -60,7 +60,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     private final RoomCalendars calendars;
     private final Reservations reservations;
     private final dlsms.feature.seats.FreeSeats freeSeats;
-    private final ApiKeys programs;
+    private final ApiKeys apiKeys;
 
     public PresenceApi(Gateway gateway, Screens screens, Gates gates, Reservations reservations, Access access) {
         this.gateway = gateway;
@@ -71,48 +71,50 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         this.calendars = new RoomCalendars(gateway);
         this.reservations = reservations;
         this.freeSeats = new dlsms.feature.seats.FreeSeats(gateway);
-        this.programs = new ApiKeys(access);
+        this.apiKeys = new ApiKeys(access);
     }
 
     @Override
     public void createDeviceKey(CreateDeviceKeyRequest request, StreamObserver<DeviceKey> to) {
-        Instant until = gateway.now().plus(ApiKeys.lifetime(request.getDays())).truncatedTo(ChronoUnit.SECONDS);
+        Instant expiresAt =
+                gateway.now().plus(ApiKeys.lifetime(request.getDays())).truncatedTo(ChronoUnit.SECONDS);
         Replies.send(
                 to,
                 incoming -> kind(request)
                         .then(kind -> kind.belongsToRoom()
-                                ? roomKey(incoming, request, kind, until)
-                                : placeKey(incoming, request, kind, until)),
-                key -> key.setExpireTime(Convert.timestamp(until)).build());
+                                ? createRoomKey(incoming, request, kind, expiresAt)
+                                : createPlaceKey(incoming, request, kind, expiresAt)),
+                key -> key.setExpireTime(Convert.timestamp(expiresAt)).build());
     }
 
-    private CompletableFuture<Result<DeviceKey.Builder>> placeKey(
-            CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant until) {
-        return Inputs.check(Inputs.unless(
+    private CompletableFuture<Result<DeviceKey.Builder>> createPlaceKey(
+            CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant expiresAt) {
+        return Inputs.check(Inputs.require(
                         request.getSeatId() == 0, "seat_id", "seat_id is only for a door lock or a calendar"))
-                .then(valid -> screens.place(incoming.read(), new Scope(request.getBranch(), request.getArea())))
-                .thenCompose(result -> result.then(place -> key(
+                .then(valid -> screens.resolvePlace(incoming.read(), new Scope(request.getBranch(), request.getArea())))
+                .thenCompose(result -> result.then(place -> createKey(
                         incoming,
                         request,
-                        account -> screens.key(new DeviceKeys.Device(kind, account, place, until)))));
+                        account -> screens.createKey(new DeviceKeys.Device(kind, account, place, expiresAt)))));
     }
 
-    private CompletableFuture<Result<DeviceKey.Builder>> roomKey(
-            CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant until) {
+    private CompletableFuture<Result<DeviceKey.Builder>> createRoomKey(
+            CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant expiresAt) {
         Call call = incoming.read();
-        return roomKeys.room(call, new Scope(request.getBranch(), request.getArea()), request.getSeatId())
-                .thenCompose(result -> result.then(room -> key(
+        return roomKeys.findRoom(call, new Scope(request.getBranch(), request.getArea()), request.getSeatId())
+                .thenCompose(result -> result.then(room -> createKey(
                         incoming,
                         request,
-                        account -> roomKeys.create(call, new DeviceKeys.RoomDevice(kind, account, room.id(), until)))))
+                        account ->
+                                roomKeys.create(call, new DeviceKeys.RoomDevice(kind, account, room.id(), expiresAt)))))
                 .thenApply(result -> result.map(
                         key -> kind.isCalendar() ? key.setCalendarPath(RoomCalendars.path(key.getKey())) : key));
     }
 
-    private CompletableFuture<Result<DeviceKey.Builder>> key(
+    private CompletableFuture<Result<DeviceKey.Builder>> createKey(
             CallContext incoming, CreateDeviceKeyRequest request, Function<User, String> signer) {
-        return incoming.recentSignIn()
-                .then(recent -> programs.account(
+        return incoming.requireRecentSignIn()
+                .then(recent -> apiKeys.findOrCreateDeviceAccount(
                         incoming.call(""),
                         incoming.person(),
                         request.getName(),
@@ -146,8 +148,8 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                         .setArea(code.screen().place().area())
                         .setDigits(code.digits())
                         .setScanCode(code.scanCode())
-                        .setChangeMillis((int) code.left().toMillis())
-                        .setKeyExpireTime(Convert.timestamp(code.screen().until()))
+                        .setChangeMillis((int) code.remaining().toMillis())
+                        .setKeyExpireTime(Convert.timestamp(code.screen().expiresAt()))
                         .build());
     }
 
@@ -160,7 +162,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                         .setTicket(ticket.text())
                         .setBranch(ticket.place().branch())
                         .setArea(ticket.place().area())
-                        .setExpireTime(Convert.timestamp(ticket.until()))
+                        .setExpireTime(Convert.timestamp(ticket.expiresAt()))
                         .build());
     }
 
@@ -168,12 +170,13 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     public void arrive(ArriveRequest request, StreamObserver<ArriveResponse> to) {
         Replies.send(
                 to,
-                incoming -> screens.arrive(incoming.resolving(request), request.getTicket())
-                        .thenApply(result -> result.map(there -> there.stream()
-                                .map(each -> ReservationMessages.forCaller(
+                incoming -> screens.arrive(incoming.callWithInputHash(request), request.getTicket())
+                        .thenApply(result -> result.map(arrived -> arrived.stream()
+                                .map(each -> ReservationProtos.forCaller(
                                         each, incoming.read().actor()))
                                 .toList())),
-                there -> ArriveResponse.newBuilder().addAllReservations(there).build());
+                arrived ->
+                        ArriveResponse.newBuilder().addAllReservations(arrived).build());
     }
 
     @Override
@@ -186,8 +189,9 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         Replies.send(
                 to,
                 incoming -> entered.flatMap(isIn -> Convert.instant("time", request.getTime())
-                                .map(time -> new Gates.Report(request.getCard(), time, request.getNumber(), isIn)))
-                        .then(report -> gates.pass(incoming.call(""), request.getKey(), report)),
+                                .map(time ->
+                                        new Gates.PassageReport(request.getCard(), time, request.getNumber(), isIn)))
+                        .then(report -> gates.recordPassage(incoming.call(""), request.getKey(), report)),
                 effect -> ReportPassageResponse.newBuilder()
                         .setEffect(ReportPassageResponse.Effect.valueOf(effect.name()))
                         .build());
@@ -199,7 +203,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 to,
                 incoming -> doors.open(incoming.call(""), request.getKey(), request.getCard()),
                 reason -> OpenDoorResponse.newBuilder()
-                        .setOpen(reason.opens())
+                        .setOpen(reason.grantsAccess())
                         .setReason(OpenDoorResponse.Reason.valueOf(reason.name()))
                         .build());
     }
@@ -238,13 +242,13 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                         .build());
     }
 
-    private static AreaPresence message(Screens.Area area) {
+    private static AreaPresence message(Screens.AreaStatus area) {
         var message = AreaPresence.newBuilder()
                 .setArea(area.id())
                 .setPresence(area.rule().field())
-                .setCallerInNetworks(area.hasCaller());
-        area.screenSeen().map(Convert::timestamp).ifPresent(message::setScreenTime);
-        area.suspended().map(Convert::timestamp).ifPresent(message::setSuspendTime);
+                .setCallerInNetworks(area.isCallerInNetwork());
+        area.screenSeenAt().map(Convert::timestamp).ifPresent(message::setScreenTime);
+        area.suspendedSince().map(Convert::timestamp).ifPresent(message::setSuspendTime);
         return message.build();
     }
 
@@ -252,26 +256,26 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     public void getFreeSeats(GetFreeSeatsRequest request, StreamObserver<FreeSeats> to) {
         Replies.send(
                 to,
-                incoming -> freeSeats.now(),
+                incoming -> freeSeats.current(),
                 branches -> FreeSeats.newBuilder()
                         .addAllBranches(messages(branches))
                         .build());
     }
 
-    private static List<FreePlace> messages(List<dlsms.feature.seats.FreeSeats.Place> places) {
+    private static List<FreePlace> messages(List<dlsms.feature.seats.FreeSeats.PlaceCounts> places) {
         return places.stream().map(PresenceApi::freePlace).toList();
     }
 
-    private static FreePlace freePlace(dlsms.feature.seats.FreeSeats.Place place) {
+    private static FreePlace freePlace(dlsms.feature.seats.FreeSeats.PlaceCounts place) {
         var message = FreePlace.newBuilder()
                 .setId(place.id())
-                .setName(place.details().shown())
+                .setName(place.details().displayName())
                 .setSeats(place.seats())
                 .setFree(place.free())
                 .setOpen(place.open())
                 .addAllAreas(messages(place.areas()));
-        message.putAllNames(place.details().localNames());
-        NamedFieldCodec.write(LocalName.fields(place.details().localNames()), message);
+        message.putAllNames(place.details().translatedNames());
+        NamedFieldCodec.write(PlaceNameField.namesWithField(place.details().translatedNames()), message);
         return message.build();
     }
 }

@@ -1,11 +1,11 @@
 package dlsms.feature.presence;
 
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.TextRule;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -29,12 +29,13 @@ final class RoomKeys {
     }
 
     /** Finds the room for a new key. This needs level 3, because nodes of earlier releases would refuse the key. */
-    CompletableFuture<Result<Seat>> room(Call call, Scope place, int seat) {
+    CompletableFuture<Result<Seat>> findRoom(Call call, Scope place, int seat) {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, place.branch()),
-                        Inputs.unless(place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
-                        Inputs.unless(seat > 0, "seat_id", "seat_id must be the number of the room"),
-                        gateway.tooNew(Behaviour.ROOM_DEVICES))
+                        Inputs.require(
+                                place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
+                        Inputs.require(seat > 0, "seat_id", "seat_id must be the number of the room"),
+                        gateway.checkLevel(Behaviour.ROOM_DEVICES))
                 .then(valid -> gateway.readBranch(
                         call,
                         place.branch(),
@@ -51,6 +52,6 @@ final class RoomKeys {
                 device.room().value(),
                 device.account().id(),
                 call.actor().user());
-        return keys.write(device);
+        return keys.issue(device);
     }
 }

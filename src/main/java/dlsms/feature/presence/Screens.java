@@ -1,20 +1,20 @@
 package dlsms.feature.presence;
 
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Presence;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
-import dlsms.feature.reservations.Proofs;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.feature.reservations.PresenceProofs;
 import dlsms.feature.reservations.Reservations;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.integration.auth.PresenceCodes;
@@ -37,7 +37,7 @@ public final class Screens {
     private static final Logger LOG = LoggerFactory.getLogger(Screens.class);
 
     /** How often a place's screen activity is written to the log, so that the leader knows the screen is on. */
-    private static final Duration NOTED_EVERY = Duration.ofSeconds(20);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(20);
 
     private final Gateway gateway;
     private final PresenceCodes codes;
@@ -52,32 +52,36 @@ public final class Screens {
     /**
      * The codes that a screen shows.
      *
-     * @param left the time until the codes change
+     * @param remaining the time until the codes change
      */
-    public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration left) {}
+    public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration remaining) {}
 
     /** Proof that a user has scanned the code on a screen. */
-    public record Ticket(String text, Scope place, Instant until) {}
+    public record Ticket(String text, Scope place, Instant expiresAt) {}
 
     /**
      * How presence is proven in an area today.
      *
-     * @param hasCaller whether the caller's address is in one of the area's networks
+     * @param isCallerInNetwork whether the caller's address is in one of the area's networks
      */
-    public record Area(
-            String id, Presence rule, boolean hasCaller, Optional<Instant> screenSeen, Optional<Instant> suspended) {}
+    public record AreaStatus(
+            String id,
+            PresenceRequirement rule,
+            boolean isCallerInNetwork,
+            Optional<Instant> screenSeenAt,
+            Optional<Instant> suspendedSince) {}
 
     /** Returns the stored spelling of a branch or area for a device. Fails if the place is unknown or has no seats. */
-    public CompletableFuture<Result<Scope>> place(Call call, Scope typed) {
+    public CompletableFuture<Result<Scope>> resolvePlace(Call call, Scope input) {
         return Inputs.check(
-                        Inputs.required(TextRule.BRANCH, typed.branch()),
-                        Inputs.place(typed),
-                        gateway.tooNew(Behaviour.PRESENCE_PROOFS))
-                .then(fine -> gateway.read(
+                        Inputs.required(TextRule.BRANCH, input.branch()),
+                        Inputs.place(input),
+                        gateway.checkLevel(Behaviour.PRESENCE_PROOFS))
+                .then(valid -> gateway.read(
                         call,
-                        state -> Result.of(state.places().find(typed), Refusal.BRANCH_UNKNOWN)
+                        state -> Result.of(state.places().find(input), Refusal.BRANCH_UNKNOWN)
                                 .flatMap(place -> Result.of(
-                                        state.seats().stream().anyMatch(place::has)
+                                        state.seats().stream().anyMatch(place::contains)
                                                 ? Optional.of(place)
                                                 : Optional.<Scope>empty(),
                                         Refusal.AREA_UNKNOWN))))
@@ -85,8 +89,8 @@ public final class Screens {
     }
 
     /** Returns the key of a screen or a gate. */
-    public String key(DeviceKeys.Device device) {
-        return keys.write(device);
+    public String createKey(DeviceKeys.Device device) {
+        return keys.issue(device);
     }
 
     public CompletableFuture<Result<Code>> code(Call call, String key) {
@@ -107,62 +111,65 @@ public final class Screens {
                 screen,
                 codes.digits(screen.place(), now),
                 codes.scanCode(screen.place(), now),
-                PresenceCodes.left(now));
+                PresenceCodes.timeToNextCode(now));
     }
 
     /** Records that the screen is on, without waiting for the write. If it fails, the screen's next call retries. */
-    private void recordSeen(DeviceKeys.Device screen, SeatState state) {
+    private void recordSeen(DeviceKeys.Device screen, LibraryState state) {
         Scope place = screen.place();
-        boolean wasOff = state.places().suspended().stream().anyMatch(place::holds);
-        boolean isKnown = gateway.machine()
+        boolean wasOff = state.places().areasWithScreensOffline().stream().anyMatch(place::encloses);
+        boolean isRecentlySeen = gateway.machine()
                 .presence()
-                .screenSeen(place)
-                .filter(seen -> new Slot(seen, seen.plus(NOTED_EVERY)).contains(gateway.now()))
+                .lastSeen(place)
+                .filter(seen -> new Slot(seen, seen.plus(HEARTBEAT_INTERVAL)).contains(gateway.now()))
                 .isPresent();
         if (wasOff) {
             LOG.info("event=presence-resumed branch=\"{}\" area=\"{}\"", place.branch(), place.area());
         }
-        if (wasOff || !isKnown) {
-            Call noting = Call.bySystem("", NOTED_EVERY).by(Gates.actor(screen));
-            gateway.runAsync(() -> gateway.propose(noting, new PresenceCommand.SeeScreen(place), SeatAnswer::outcome));
+        if (wasOff || !isRecentlySeen) {
+            Call heartbeatCall = Call.bySystem("", HEARTBEAT_INTERVAL).withActor(Gates.actor(screen));
+            gateway.runAsync(
+                    () -> gateway.propose(heartbeatCall, new PresenceCommand.SeeScreen(place), CommandAnswer::outcome));
         }
     }
 
     public CompletableFuture<Result<Ticket>> scan(Call call, String code) {
         // An uninitialized cluster has no secret to verify codes with.
         return gateway.read(call, state -> state.cluster().isPresent())
-                .thenApply(result -> result.flatMap(isFounded -> Proofs.valid(
-                                isFounded ? codes.checkScanned(code, gateway.now()) : new PresenceCodes.Check.Wrong()))
+                .thenApply(result -> result.flatMap(isInitialized -> PresenceProofs.requireValid(
+                                isInitialized
+                                        ? codes.checkScanned(code, gateway.now())
+                                        : new PresenceCodes.CheckResult.Wrong()))
                         .map(scan -> new Ticket(
-                                codes.ticket(scan, call.from()),
+                                codes.issueTicket(scan, call.address()),
                                 scan.place(),
-                                scan.time().plus(PresenceCodes.TICKET))));
+                                scan.time().plus(PresenceCodes.TICKET_LIFETIME))));
     }
 
     /** Checks the caller in for the reservations that were due when they scanned the screen. */
     public CompletableFuture<Result<List<Reservations.Detail>>> arrive(Call call, String ticket) {
         UserId user = call.actor().user();
-        CompletableFuture<Result<List<Reservation>>> attempt = Proofs.valid(
-                        codes.checkTicket(ticket, call.from(), gateway.now()))
+        CompletableFuture<Result<List<Reservation>>> attempt = PresenceProofs.requireValid(
+                        codes.checkTicket(ticket, call.address(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
-                        .thenCompose(read -> read.then(
-                                live -> gateway.runAsync(() -> Proofs.recent(gateway, user, live, scan.time()))
-                                        .thenCompose(recent -> arrive(call, scan, recent)))));
+                        .thenCompose(read -> read.then(live -> gateway.runAsync(
+                                        () -> PresenceProofs.recentReservations(gateway, user, live, scan.time()))
+                                .thenCompose(recent -> arrive(call, scan, recent)))));
         return gateway.orFirstOutcome(
                         call,
                         attempt,
                         first -> CompletableFuture.completedFuture(
                                 first.map(outcome -> ((Outcome.ReservedSeveral) outcome).reservations())))
-                .thenCompose(there -> gateway.readAfter(
+                .thenCompose(arrived -> gateway.readAfterWrite(
                         call,
-                        there,
+                        arrived,
                         (state, all) -> all.stream()
                                 .map(each -> Reservations.detail(state, each))
                                 .toList()));
     }
 
     private CompletableFuture<Result<List<Reservation>>> arrive(
-            Call call, PresenceCodes.Check.Valid scan, List<Reservation> recent) {
+            Call call, PresenceCodes.CheckResult.Valid scan, List<Reservation> recent) {
         var command = new PresenceCommand.Arrive(
                 call.actor().user(),
                 scan.place(),
@@ -172,7 +179,7 @@ public final class Screens {
     }
 
     /** Returns the presence status of each area of a branch, ordered by area id. */
-    public CompletableFuture<Result<List<Area>>> status(Call call, String branch) {
+    public CompletableFuture<Result<List<AreaStatus>>> status(Call call, String branch) {
         return gateway.readBranch(
                 call,
                 branch,
@@ -182,17 +189,17 @@ public final class Screens {
                         .map(Scope::of)
                         .distinct()
                         .sorted()
-                        .map(area -> area(state, area, call.from()))
+                        .map(area -> area(state, area, call.address()))
                         .toList());
     }
 
-    private Area area(SeatState state, Scope area, CallerAddress from) {
+    private AreaStatus area(LibraryState state, Scope area, CallerAddress from) {
         BookingRules rules = state.rules().at(area, gateway.now());
-        return new Area(
+        return new AreaStatus(
                 area.area(),
-                Presence.of(rules),
-                new Proofs.Target(area, rules).has(from),
-                gateway.machine().presence().screenSeen(area),
-                state.places().details().get(area).flatMap(PlaceDetails::suspendedSince));
+                PresenceRequirement.of(rules),
+                new PresenceProofs.Target(area, rules).isInNetwork(from),
+                gateway.machine().presence().lastSeen(area),
+                state.places().details().get(area).flatMap(PlaceDetails::screensOfflineSince));
     }
 }

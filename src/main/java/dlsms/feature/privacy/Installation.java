@@ -10,10 +10,15 @@ import java.util.Optional;
  * @param backups the nightly backup folder, if known to the node
  */
 public record Installation(
-        String node, String folder, History history, Optional<String> backups, Servers servers, Guards guards) {
+        String node,
+        String folder,
+        HistoryLimits history,
+        Optional<String> backups,
+        Servers servers,
+        SecurityOptions security) {
 
     /** The maximum numbers of entries retained in the log and the outbox. */
-    public record History(int logEntriesMax, long eventEntriesMax) {}
+    public record HistoryLimits(int logEntriesMax, long eventEntriesMax) {}
 
     /** The addresses of external servers. An empty list means that the integration is disabled. */
     public record Servers(
@@ -26,17 +31,17 @@ public record Installation(
 
     /**
      * @param hasTls whether the node encrypts its connections
-     * @param allowsPlain whether the node also accepts unencrypted connections
-     * @param allowsAnybody whether callers without a token act as staff
+     * @param allowsPlainText whether the node also accepts unencrypted connections
+     * @param allowsUnauthenticated whether callers without a token act as staff
      * @param allowsPasswords whether anybody may sign in with a password that the library stores
      * @param hasPlainMail whether emails go to the mail server unencrypted
-     * @param stayDays how long people can stay signed in on their own device, or 0 if they can't
+     * @param staySignedInDays how long people can stay signed in on their own device, or 0 if they can't
      */
-    public record Guards(
+    public record SecurityOptions(
             boolean hasTls,
-            boolean allowsPlain,
-            boolean allowsAnybody,
+            boolean allowsPlainText,
+            boolean allowsUnauthenticated,
             boolean allowsPasswords,
             boolean hasPlainMail,
-            int stayDays) {}
+            int staySignedInDays) {}
 }

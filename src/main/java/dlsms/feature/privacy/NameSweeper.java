@@ -1,10 +1,10 @@
 package dlsms.feature.privacy;
 
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.statemachine.History;
-import dlsms.core.statemachine.OldNamesSearch;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.value.Slot;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.core.statemachine.ExpiredDataSearch;
+import dlsms.core.statemachine.HistoryReader;
 import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -34,74 +34,74 @@ public final class NameSweeper implements AutoCloseable {
     /**
      * How often to search for expired names. Most expire at midnight, but an import can add expired names at any time.
      */
-    private static final Duration SEARCH_EVERY = Duration.ofHours(1);
+    private static final Duration SEARCH_INTERVAL = Duration.ofHours(1);
 
     /**
      * The delay before files are purged, so that the log is truncated first. Each node adds a random delay of up to the
      * same length.
      */
-    private static final Duration PURGE_AFTER = Duration.ofMinutes(20);
+    private static final Duration PURGE_DELAY = Duration.ofMinutes(20);
 
     private final Gateway gateway;
     private final NoticeList notices;
-    private final ScheduledExecutorService thread =
+    private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("names").factory());
-    private OldNamesSearch search;
+    private ExpiredDataSearch search;
     private Instant sweptBefore = Instant.EPOCH;
     private Instant nextSearch = Instant.EPOCH;
-    private Instant purgePlannedFor = Instant.EPOCH;
+    private Instant purgeScheduledFor = Instant.EPOCH;
     private Instant nextPurge = Instant.MAX;
 
     public NameSweeper(Gateway gateway, NoticeList notices) {
         this.gateway = gateway;
         this.notices = notices;
-        this.search = new OldNamesSearch(gateway.machine());
+        this.search = new ExpiredDataSearch(gateway.machine());
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(
+        executor.scheduleWithFixedDelay(
                 this::sweepIfDue, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     private void sweepIfDue() {
-        Optional<Instant> before = gateway.machine().history().names().oldBefore(gateway.now());
+        Optional<Instant> before = gateway.machine().history().nameRetention().cutoff(gateway.now());
         if (before.isEmpty()) {
             return;
         }
         try {
-            notices.forgetOld();
+            notices.evictExpired();
             purge();
-            if (gateway.node().leads() && isDue(before.get())) {
-                require(gateway.read(call(), state -> OldNamesSearch.Moment.of(state, gateway.now())))
+            if (gateway.node().isLeader() && isDue(before.get())) {
+                joinOrAbort(gateway.read(call(), state -> ExpiredDataSearch.SearchInput.of(state, gateway.now())))
                         .ifPresent(this::sweep);
             }
         } catch (SweepAborted e) {
-            search = new OldNamesSearch(gateway.machine());
+            search = new ExpiredDataSearch(gateway.machine());
             LOG.debug("event=sweep-failed {}", e.getMessage());
         } catch (RuntimeException e) {
-            search = new OldNamesSearch(gateway.machine());
-            if (!thread.isShutdown()) {
+            search = new ExpiredDataSearch(gateway.machine());
+            if (!executor.isShutdown()) {
                 LOG.warn("event=sweep-failed", e);
             }
         }
     }
 
     private void purge() {
-        History history = gateway.machine().history();
-        Instant dropped = history.names().droppedBefore();
+        HistoryReader history = gateway.machine().history();
+        Instant dropped = history.nameRetention().droppedBefore();
         if (gateway.now().isAfter(nextPurge)) {
             nextPurge = Instant.MAX;
             history.purge();
-        } else if (nextPurge.equals(Instant.MAX) && !dropped.equals(purgePlannedFor)) {
-            purgePlannedFor = dropped;
+        } else if (nextPurge.equals(Instant.MAX) && !dropped.equals(purgeScheduledFor)) {
+            purgeScheduledFor = dropped;
             nextPurge = gateway.now()
-                    .plus(PURGE_AFTER)
-                    .plusSeconds(ThreadLocalRandom.current().nextLong(PURGE_AFTER.toSeconds()));
+                    .plus(PURGE_DELAY)
+                    .plusSeconds(ThreadLocalRandom.current().nextLong(PURGE_DELAY.toSeconds()));
         }
     }
 
@@ -112,16 +112,17 @@ public final class NameSweeper implements AutoCloseable {
                 && gateway.machine().nextDue().filter(before::isAfter).isEmpty();
     }
 
-    private void sweep(OldNamesSearch.Moment moment) {
-        List<NamesCommand.Wait> waits = notices.waits(gateway.appliedIndex(), new Slot(Instant.EPOCH, moment.before()));
-        search.run(moment, waits, command -> require(gateway.propose(call(), command, SeatAnswer::outcome)));
+    private void sweep(ExpiredDataSearch.SearchInput snapshot) {
+        List<NameRetentionCommand.Wait> waits =
+                notices.waitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, snapshot.cutoff()));
+        search.run(snapshot, waits, command -> joinOrAbort(gateway.propose(call(), command, CommandAnswer::outcome)));
         // Search again if fewer names were dropped than expected: the rules use the log entry's timestamp, which may be
         // earlier.
-        if (gateway.machine().history().names().droppedBefore().isBefore(moment.before())) {
-            search = new OldNamesSearch(gateway.machine());
+        if (gateway.machine().history().nameRetention().droppedBefore().isBefore(snapshot.cutoff())) {
+            search = new ExpiredDataSearch(gateway.machine());
         } else {
-            sweptBefore = moment.before();
-            nextSearch = moment.now().plus(SEARCH_EVERY);
+            sweptBefore = snapshot.cutoff();
+            nextSearch = snapshot.now().plus(SEARCH_INTERVAL);
         }
     }
 
@@ -129,7 +130,7 @@ public final class NameSweeper implements AutoCloseable {
         return Call.bySystem("", COMMAND_TIMEOUT);
     }
 
-    private static <R> R require(CompletableFuture<Result<R>> answer) {
+    private static <R> R joinOrAbort(CompletableFuture<Result<R>> answer) {
         Result<R> result = answer.join();
         if (result instanceof Result.Ok<R> ok) {
             return ok.value();

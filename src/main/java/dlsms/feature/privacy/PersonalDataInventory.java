@@ -1,13 +1,13 @@
 package dlsms.feature.privacy;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.OwnIds;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.MachineAccountIds;
 import dlsms.feature.cluster.Members;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -22,16 +22,16 @@ import java.util.function.Predicate;
  *
  * @param library the details of the whole library
  * @param nodes the names of all members
- * @param lends whether the library has places for loans
+ * @param hasLoans whether the library has places for loans
  */
 public record PersonalDataInventory(
         PlaceDetails library,
         List<String> nodes,
-        RetentionPeriods keeping,
+        RetentionPeriods retention,
         List<User> users,
         List<BookingRules> rules,
         List<Webhook> webhooks,
-        boolean lends) {
+        boolean hasLoans) {
 
     public static CompletableFuture<Result<PersonalDataInventory>> read(Gateway gateway, Call call) {
         return new Members(gateway)
@@ -43,9 +43,9 @@ public record PersonalDataInventory(
                 }));
     }
 
-    private static PersonalDataInventory of(SeatState state, List<String> nodes) {
+    private static PersonalDataInventory of(LibraryState state, List<String> nodes) {
         return new PersonalDataInventory(
-                state.places().details().get(Scope.ALL).orElse(PlaceDetails.none(0, Scope.ALL)),
+                state.places().details().get(Scope.ALL).orElse(PlaceDetails.empty(0, Scope.ALL)),
                 nodes,
                 RetentionPeriods.of(state),
                 List.copyOf(state.users()),
@@ -55,23 +55,24 @@ public record PersonalDataInventory(
     }
 
     /** Counts the matching personal accounts, excluding programs, screens and erased accounts. */
-    public int people(Predicate<User> wanted) {
+    public int countPeople(Predicate<User> filter) {
         return (int) users.stream()
-                .filter(wanted)
+                .filter(filter)
                 .filter(user -> !user.isErased())
-                .filter(user -> !OwnIds.isProgram(user.studentId()) && !OwnIds.isScreen(user.studentId()))
+                .filter(user ->
+                        !MachineAccountIds.isProgram(user.studentId()) && !MachineAccountIds.isScreen(user.studentId()))
                 .count();
     }
 
-    public boolean anybody(Predicate<User> wanted) {
-        return users.stream().anyMatch(wanted);
+    public boolean anyUserMatches(Predicate<User> filter) {
+        return users.stream().anyMatch(filter);
     }
 
     /** Counts the matching program accounts. */
-    public int programs(Predicate<User> wanted) {
+    public int countPrograms(Predicate<User> filter) {
         return (int) users.stream()
-                .filter(wanted)
-                .filter(user -> OwnIds.isProgram(user.studentId()))
+                .filter(filter)
+                .filter(user -> MachineAccountIds.isProgram(user.studentId()))
                 .count();
     }
 

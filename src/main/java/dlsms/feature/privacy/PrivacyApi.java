@@ -21,14 +21,14 @@ import java.util.function.Function;
 public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase {
 
     private final Gateway gateway;
-    private final PersonalFiles files;
+    private final PersonalDataExports exports;
     private final Accounts accounts;
     private final Installation installation;
 
     public PrivacyApi(
             Gateway gateway, NoticeList notices, AuditLog auditLog, Accounts accounts, Installation installation) {
         this.gateway = gateway;
-        this.files = new PersonalFiles(new StoredData(gateway, notices), auditLog);
+        this.exports = new PersonalDataExports(new PersonalDataCollector(gateway, notices), auditLog);
         this.accounts = accounts;
         this.installation = installation;
     }
@@ -40,11 +40,10 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                 incoming -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
-                                user -> files.of(incoming.read(), user)
+                                user -> exports.export(incoming.read(), user)
                                         .thenCompose(file ->
-                                                Exports.recorded(gateway, incoming.read(), Optional.of(user), file)))
-                        .thenCompose(
-                                result -> buildAsync(result, file -> PersonalDataMessages.of(file, gateway.now()))),
+                                                Exports.audit(gateway, incoming.read(), Optional.of(user), file)))
+                        .thenCompose(result -> buildAsync(result, file -> PersonalDataProtos.of(file, gateway.now()))),
                 data -> data);
     }
 
@@ -54,7 +53,8 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                 to,
                 incoming -> PersonalDataInventory.read(gateway, incoming.read())
                         .thenCompose(result -> buildAsync(
-                                result, held -> new PrivacyRecordMessages(installation, held).at(gateway.now()))),
+                                result,
+                                inventory -> new PrivacyRecordBuilder(installation, inventory).build(gateway.now()))),
                 record -> record);
     }
 

@@ -1,7 +1,7 @@
 package dlsms.feature.privacy;
 
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.UnusedAccounts;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.UnusedAccountExpiry;
 
 /**
  * The retention periods of personal data. In each of them, 0 means forever.
@@ -12,10 +12,10 @@ import dlsms.core.seat.state.UnusedAccounts;
  */
 public record RetentionPeriods(int retentionDays, int namesDays, int unusedMonths) {
 
-    public static RetentionPeriods of(SeatState state) {
+    public static RetentionPeriods of(LibraryState state) {
         return new RetentionPeriods(
                 state.retention().days(),
                 state.retention().names().days(),
-                UnusedAccounts.of(state).map(UnusedAccounts::months).orElse(0));
+                UnusedAccountExpiry.of(state).map(UnusedAccountExpiry::months).orElse(0));
     }
 }

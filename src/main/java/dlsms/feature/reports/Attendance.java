@@ -1,8 +1,8 @@
 package dlsms.feature.reports;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationFigures;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationFigures;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ public final class Attendance {
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
     private final Map<UserId, Counts> users = new HashMap<>();
     private final Map<Integer, Long> freedSeconds = new HashMap<>();
-    private final Map<Integer, Long> late = new HashMap<>();
+    private final Map<Integer, Long> lateCheckIns = new HashMap<>();
 
     /** The numbers of used reservations and of no-shows. */
     public record Counts(int used, int noShows) {
@@ -40,7 +40,7 @@ public final class Attendance {
      * @param freed how long the seats of no-shows were held beyond that deadline
      * @param late the number of check-ins after that deadline
      */
-    public record Trial(Duration limit, Duration freed, int late) {}
+    public record DeadlineTrial(Duration limit, Duration freed, int late) {}
 
     Attendance() {}
 
@@ -57,7 +57,7 @@ public final class Attendance {
     }
 
     void addLate(int limitMinutes, long checkIns) {
-        late.merge(limitMinutes, checkIns, Long::sum);
+        lateCheckIns.merge(limitMinutes, checkIns, Long::sum);
     }
 
     void addFreed(int limitMinutes, long seconds) {
@@ -65,25 +65,25 @@ public final class Attendance {
     }
 
     public int people() {
-        return (int) named().filter(each -> each.used() > 0).count();
+        return (int) namedUserCounts().filter(each -> each.used() > 0).count();
     }
 
     public int noShowPeople() {
-        return withNoShows(1);
+        return countWithNoShows(1);
     }
 
     public int frequentNoShowPeople() {
-        return withNoShows(FREQUENT_NO_SHOWS_MIN);
+        return countWithNoShows(FREQUENT_NO_SHOWS_MIN);
     }
 
-    private int withNoShows(int min) {
-        return (int) named().filter(each -> each.noShows() >= min).count();
+    private int countWithNoShows(int min) {
+        return (int) namedUserCounts().filter(each -> each.noShows() >= min).count();
     }
 
     /** Omits nameless history, which belongs to an unknown number of people. */
-    private Stream<Counts> named() {
+    private Stream<Counts> namedUserCounts() {
         return users.entrySet().stream()
-                .filter(each -> !each.getKey().equals(Reservation.NAMELESS))
+                .filter(each -> !each.getKey().equals(Reservation.ANONYMOUS_USER))
                 .map(Map.Entry::getValue);
     }
 
@@ -99,12 +99,12 @@ public final class Attendance {
     }
 
     /** Returns the effect of each alternative check-in deadline, shortest deadline first. */
-    public List<Trial> trials() {
-        return ReservationFigures.CHECK_IN_LIMITS.stream()
-                .map(limit -> new Trial(
+    public List<DeadlineTrial> trials() {
+        return ReservationFigures.CHECK_IN_DEADLINE_MINUTES.stream()
+                .map(limit -> new DeadlineTrial(
                         Duration.ofMinutes(limit),
                         Duration.ofSeconds(freedSeconds.getOrDefault(limit, 0L)),
-                        late.getOrDefault(limit, 0L).intValue()))
+                        lateCheckIns.getOrDefault(limit, 0L).intValue()))
                 .toList();
     }
 }

@@ -1,16 +1,16 @@
 package dlsms.feature.reports;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationFigures;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.value.Figure;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.service.PlainText;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationFigures;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.value.Figure;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.service.SearchText;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,22 +36,22 @@ import java.util.stream.Stream;
 /** The seat usage of a branch, by area, weekday and local hour. Not thread-safe. */
 public final class BranchReport {
 
-    private final Slot when;
+    private final Slot period;
 
     /** The elapsed part of the report's period. Its length is negative if the period is in the future. */
-    private final Slot past;
+    private final Slot elapsed;
 
     private final Map<SeatId, Seat> seats = new HashMap<>();
     private final Map<String, Calendar> calendars = new TreeMap<>();
-    private final Map<String, Area> areas = new TreeMap<>(PlainText.ORDER);
+    private final Map<String, Area> areas = new TreeMap<>(SearchText.NATURAL_ORDER);
     private final SortedMap<LocalDate, SeatMinutes> days = new TreeMap<>();
     private final Attendance attendance = new Attendance();
-    private final SeatCounts inUse;
+    private final ConcurrentSeatCounter inUse;
     private final BitSet counted = new BitSet();
-    private final Set<SeatId> closedSince = new HashSet<>();
+    private final Set<SeatId> nowClosedSeats = new HashSet<>();
     private final SortedMap<LocalDate, Map<Figure, Long>> countsByDay = new TreeMap<>();
     private final Instant now;
-    private int nameless;
+    private int namelessCount;
 
     /** The figures of one area. Minutes are summed over all its seats. */
     public static final class Area {
@@ -61,13 +61,13 @@ public final class BranchReport {
         private int seats;
         private int lentSeats;
         private final Map<Figure, Long> sums = new EnumMap<>(Figure.class);
-        private final Map<Integer, Long> proven = new HashMap<>();
-        private final SortedMap<Integer, Long> waits = new TreeMap<>();
-        private final SeatCounts reservedSeats;
+        private final Map<Integer, Long> provenCheckIns = new HashMap<>();
+        private final SortedMap<Integer, Long> waitHistogram = new TreeMap<>();
+        private final ConcurrentSeatCounter reservedSeats;
 
-        private Area(String name, Slot past) {
+        private Area(String name, Slot elapsed) {
             this.name = name;
-            this.reservedSeats = new SeatCounts(past);
+            this.reservedSeats = new ConcurrentSeatCounter(elapsed);
         }
 
         public String name() {
@@ -98,8 +98,8 @@ public final class BranchReport {
         }
 
         /** Returns the number of check-ins with the given proof of presence. */
-        public int proven(Proof proof) {
-            return proven.getOrDefault(proof.ordinal(), 0L).intValue();
+        public int provenCheckIns(Proof proof) {
+            return provenCheckIns.getOrDefault(proof.ordinal(), 0L).intValue();
         }
 
         public int noShows() {
@@ -117,7 +117,7 @@ public final class BranchReport {
         }
 
         /** Returns how many seats were reserved simultaneously, up to the present. */
-        public SeatCounts reservedSeats() {
+        public ConcurrentSeatCounter reservedSeats() {
             return reservedSeats;
         }
 
@@ -126,15 +126,15 @@ public final class BranchReport {
         }
 
         /** Returns the number of people on the waitlist who were notified of a free seat. */
-        public int told() {
-            return waits.values().stream().mapToInt(Long::intValue).sum();
+        public int notifiedCount() {
+            return waitHistogram.values().stream().mapToInt(Long::intValue).sum();
         }
 
         /** Returns the median time on the waitlist, or empty if nobody was notified of a free seat. */
-        public Optional<Duration> waited() {
-            return waits.entrySet().stream()
+        public Optional<Duration> medianWait() {
+            return waitHistogram.entrySet().stream()
                     .flatMap(wait -> Collections.nCopies(wait.getValue().intValue(), wait.getKey()).stream())
-                    .skip(told() / 2)
+                    .skip(notifiedCount() / 2)
                     .findFirst()
                     .map(Duration::ofMinutes);
         }
@@ -155,7 +155,7 @@ public final class BranchReport {
             return sums.getOrDefault(figure, 0L);
         }
 
-        private SeatMinutes at(LocalDateTime local) {
+        private SeatMinutes hourMinutes(LocalDateTime local) {
             return hours.computeIfAbsent(new Hour(local.getDayOfWeek(), local.getHour()), any -> new SeatMinutes());
         }
     }
@@ -170,46 +170,48 @@ public final class BranchReport {
     }
 
     /** @param calendar returns the opening hours that apply to a seat */
-    BranchReport(Slot when, Instant now, Collection<Seat> ofBranch, Function<Seat, Calendar> calendar) {
-        this.when = when;
+    BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, Function<Seat, Calendar> calendar) {
+        this.period = period;
         this.now = now;
-        this.past = when.within(new Slot(when.start(), now));
-        this.inUse = new SeatCounts(past);
-        Map<Offered, Integer> alike = new HashMap<>(); // Group the seats: hundreds have the same times.
-        Slot soFar = past.length().isPositive() ? past : when;
-        for (Seat seat : ofBranch) {
+        this.elapsed = period.intersection(new Slot(period.start(), now));
+        this.inUse = new ConcurrentSeatCounter(elapsed);
+        Map<SeatPeriod, Integer> seatsByPeriod = new HashMap<>(); // Group the seats: hundreds have the same times.
+        Slot referencePeriod = elapsed.length().isPositive() ? elapsed : period;
+        for (Seat seat : branchSeats) {
             seats.put(seat.id(), seat);
             calendars.computeIfAbsent(seat.area(), any -> calendar.apply(seat));
-            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, past));
-            boolean isAlwaysLent = seat.lentIn(soFar).map(soFar::within).equals(Optional.of(soFar));
+            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, elapsed));
+            boolean isAlwaysLent = seat.lentPeriodIn(referencePeriod)
+                    .map(referencePeriod::intersection)
+                    .equals(Optional.of(referencePeriod));
             area.seats += seat.maintenance() || isAlwaysLent ? 0 : 1;
-            area.lentSeats += seat.lentIn(when).isPresent() ? 1 : 0;
-            times(seat)
+            area.lentSeats += seat.lentPeriodIn(period).isPresent() ? 1 : 0;
+            seatPeriods(seat)
                     .filter(each -> each.isLent() || !seat.maintenance())
-                    .forEach(each -> alike.merge(each, 1, Integer::sum));
+                    .forEach(each -> seatsByPeriod.merge(each, 1, Integer::sum));
         }
-        alike.forEach(this::addOpenTime);
+        seatsByPeriod.forEach(this::addOpenTime);
     }
 
     /** A period in which a seat of the area is either lent or available for reservation. */
-    private record Offered(String area, Slot slot, boolean isLent) {}
+    private record SeatPeriod(String area, Slot slot, boolean isLent) {}
 
     /** Splits the report's period into the times when the seat is lent and the times in between. */
-    private Stream<Offered> times(Seat seat) {
+    private Stream<SeatPeriod> seatPeriods(Seat seat) {
         List<Slot> lent = seat.details().lent().stream()
-                .filter(when::overlaps)
-                .map(when::within)
+                .filter(period::overlaps)
+                .map(period::intersection)
                 .toList();
-        Stream<Slot> between = Stream.of(when);
+        Stream<Slot> between = Stream.of(period);
         for (Slot slot : lent) {
             between = between.flatMap(rest -> rest.without(slot));
         }
         return Stream.concat(
-                lent.stream().map(slot -> new Offered(seat.area(), slot, true)),
-                between.map(slot -> new Offered(seat.area(), slot, false)));
+                lent.stream().map(slot -> new SeatPeriod(seat.area(), slot, true)),
+                between.map(slot -> new SeatPeriod(seat.area(), slot, false)));
     }
 
-    private void addOpenTime(Offered time, int count) {
+    private void addOpenTime(SeatPeriod time, int count) {
         Area area = areas.get(time.area());
         Calendar calendar = calendars.get(area.name);
         Instant from = time.slot().start();
@@ -217,10 +219,11 @@ public final class BranchReport {
         while (from.isBefore(end)) {
             Instant closes = calendar.openUntil(from, end);
             var open = new Slot(from, closes);
-            eachHour(area, open, (local, minutes) -> area.at(local).addOpen(minutes * count, time.isLent()));
-            eachHour(area, open.within(past), (local, minutes) -> {
-                area.at(local).addPast(minutes * count, time.isLent());
-                on(local).addPast(minutes * count, time.isLent());
+            forEachHour(
+                    area, open, (local, minutes) -> area.hourMinutes(local).addOpen(minutes * count, time.isLent()));
+            forEachHour(area, open.intersection(elapsed), (local, minutes) -> {
+                area.hourMinutes(local).addPast(minutes * count, time.isLent());
+                dayMinutes(local).addPast(minutes * count, time.isLent());
             });
             from = closes.isBefore(end) ? calendar.nextOpening(closes).orElse(end) : end;
         }
@@ -231,11 +234,11 @@ public final class BranchReport {
      */
     void add(Reservation reservation) {
         Seat seat = seats.get(reservation.seat());
-        if (seat == null || !reservation.slot().overlaps(when) || counted.get(reservation.number())) {
+        if (seat == null || !reservation.slot().overlaps(period) || counted.get(reservation.number())) {
             return;
         }
         counted.set(reservation.number());
-        if (when.contains(reservation.slot().start())) {
+        if (period.contains(reservation.slot().start())) {
             attendance.add(reservation);
         }
         new ReservationFigures(calendars.get(seat.area()), now, tally(areas.get(seat.area()))).add(reservation);
@@ -249,16 +252,16 @@ public final class BranchReport {
     void add(DayTotals totals, Calendar calendar) {
         String name = totals.area().area();
         calendars.putIfAbsent(name, calendar);
-        Area area = areas.computeIfAbsent(name, any -> new Area(name, past));
+        Area area = areas.computeIfAbsent(name, any -> new Area(name, elapsed));
         int before = area.reservations();
         totals.addTo(tally(area));
-        nameless += area.reservations() - before;
+        namelessCount += area.reservations() - before;
     }
 
-    void add(NamesCommand.Wait wait) {
+    void add(NameRetentionCommand.Wait wait) {
         Seat seat = seats.get(wait.seat());
         if (seat != null) {
-            areas.get(seat.area()).waits.merge(wait.minutes(), 1L, Long::sum);
+            areas.get(seat.area()).waitHistogram.merge(wait.minutes(), 1L, Long::sum);
         }
     }
 
@@ -266,7 +269,7 @@ public final class BranchReport {
     private DayTotals.Tally tally(Area area) {
         Calendar calendar = calendars.get(area.name);
         return (day, figure, key, amount) -> {
-            if (when.contains(calendar.begin(day))) {
+            if (period.contains(calendar.startOfDay(day))) {
                 add(area, day, figure, key, amount);
             }
         };
@@ -280,44 +283,44 @@ public final class BranchReport {
                         .computeIfAbsent(day, any -> new EnumMap<>(Figure.class))
                         .merge(figure, amount, Long::sum);
             }
-            case PROVEN -> area.proven.merge(key, amount, Long::sum);
-            case WAITS -> area.waits.merge(key, amount, Long::sum);
+            case PROVEN -> area.provenCheckIns.merge(key, amount, Long::sum);
+            case WAITS -> area.waitHistogram.merge(key, amount, Long::sum);
             case LATE_CHECK_INS -> attendance.addLate(key, amount);
             case FREED_SECONDS -> attendance.addFreed(key, amount);
-            case RESERVED_MINUTES -> area.at(day.atTime(key, 0)).addReserved(amount);
+            case RESERVED_MINUTES -> area.hourMinutes(day.atTime(key, 0)).addReserved(amount);
             case USED_MINUTES -> {
-                area.at(day.atTime(key, 0)).addUsed(amount);
-                on(day.atStartOfDay()).addUsed(amount);
+                area.hourMinutes(day.atTime(key, 0)).addUsed(amount);
+                dayMinutes(day.atStartOfDay()).addUsed(amount);
             }
             case RESERVED_CHANGES -> area.reservedSeats.change(minute(area, day, key), (int) amount);
             case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
             case SEATS -> {
                 Seat seat = seats.get(new SeatId(key));
-                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // closed now, but was open
-                    times(seat)
+                if (seat != null && seat.maintenance() && nowClosedSeats.add(seat.id())) { // closed now, but was open
+                    seatPeriods(seat)
                             .filter(each -> !each.isLent())
-                            .forEach(each -> addOpenTime(new Offered(area.name, each.slot(), false), 1));
+                            .forEach(each -> addOpenTime(new SeatPeriod(area.name, each.slot(), false), 1));
                 }
             }
         }
     }
 
     private Instant minute(Area area, LocalDate day, int minute) {
-        return calendars.get(area.name).begin(day).plus(Duration.ofMinutes(minute));
+        return calendars.get(area.name).startOfDay(day).plus(Duration.ofMinutes(minute));
     }
 
-    private SeatMinutes on(LocalDateTime local) {
+    private SeatMinutes dayMinutes(LocalDateTime local) {
         return days.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
     }
 
     /** Clips the slot to the report's period and splits it at each full local hour. */
-    private void eachHour(Area area, Slot slot, ObjLongConsumer<LocalDateTime> take) {
-        ReservationFigures.eachHour(calendars.get(area.name), slot.within(when), take);
+    private void forEachHour(Area area, Slot slot, ObjLongConsumer<LocalDateTime> consumer) {
+        ReservationFigures.forEachHour(calendars.get(area.name), slot.intersection(period), consumer);
     }
 
     /** Returns the number of reservations that are known only from anonymous totals. */
-    public int nameless() {
-        return nameless;
+    public int namelessCount() {
+        return namelessCount;
     }
 
     /** Sums a reservation count over all areas, from the first to the last day inclusive. */
@@ -333,7 +336,7 @@ public final class BranchReport {
     }
 
     /** Returns how many seats were in use simultaneously, across all areas. */
-    public SeatCounts inUse() {
+    public ConcurrentSeatCounter inUse() {
         return inUse;
     }
 

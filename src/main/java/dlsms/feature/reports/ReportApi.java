@@ -1,10 +1,10 @@
 package dlsms.feature.reports;
 
 import com.google.api.HttpBody;
-import dlsms.core.seat.value.Proof;
+import dlsms.core.model.value.Proof;
 import dlsms.feature.imports.ImportApi;
-import dlsms.feature.loans.LoanFigures;
-import dlsms.feature.settings.HoursMessages;
+import dlsms.feature.loans.LoanCounts;
+import dlsms.feature.settings.OpeningHoursProtos;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -39,30 +39,30 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         Replies.send(
                 to,
                 incoming -> days(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reports.of(incoming.read(), request.getBranch(), days)),
+                        .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
                 ReportApi::message);
     }
 
     @Override
     public void exportBranchReport(ExportBranchReportRequest request, StreamObserver<HttpBody> to) {
         boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        ReportTables table = switch (request.getTable()) {
-            case AREAS -> ReportTables.AREAS;
-            case MONTHS -> ReportTables.MONTHS;
-            case LOANS -> ReportTables.LOANS;
-            case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTables.HOURS;
+        ReportTable table = switch (request.getTable()) {
+            case AREAS -> ReportTable.AREAS;
+            case MONTHS -> ReportTable.MONTHS;
+            case LOANS -> ReportTable.LOANS;
+            case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTable.HOURS;
         };
         Replies.send(
                 to,
                 incoming -> days(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reports.of(incoming.read(), request.getBranch(), days)),
+                        .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
                 report -> ImportApi.file(table.file(report, excel), excel));
     }
 
     private static Result<Reports.Days> days(String first, String last) {
-        return HoursMessages.optionalDate("first_day", first)
+        return OpeningHoursProtos.optionalDate("first_day", first)
                 .flatMap(from ->
-                        HoursMessages.optionalDate("last_day", last).map(until -> new Reports.Days(from, until)));
+                        OpeningHoursProtos.optionalDate("last_day", last).map(until -> new Reports.Days(from, until)));
     }
 
     private static BranchReport message(Reports.Report report) {
@@ -74,7 +74,7 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .addAllMonths(report.months().stream().map(ReportApi::message).toList())
                 .addAllLoans(report.loans().stream().map(ReportApi::message).toList())
                 .setSummary(message(report.summary()))
-                .setNamelessReservations(report.figures().nameless())
+                .setNamelessReservations(report.figures().namelessCount())
                 .setIncomplete(report.isIncomplete());
         report.figures()
                 .days()
@@ -91,10 +91,10 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                         .setGroup(group.name())
                         .setUsed(group.counts().used())
                         .setNoShows(group.counts().noShows())));
-        return with(message, report.figures().attendance()).build();
+        return withAttendance(message, report.figures().attendance()).build();
     }
 
-    private static BranchReport.Builder with(BranchReport.Builder message, Attendance attendance) {
+    private static BranchReport.Builder withAttendance(BranchReport.Builder message, Attendance attendance) {
         attendance
                 .trials()
                 .forEach(trial -> message.addCheckInTrials(CheckInTrial.newBuilder()
@@ -123,12 +123,12 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setPastLentMinutes(area.total().pastLent())
                 .setNoShowMinutes(area.noShowTime().toMinutes())
                 .setNoShowBookedMinutes(area.noShowBookedTime().toMinutes());
-        area.reservedSeats().lengths().forEach(length -> message.addMinutesByReservedSeats(length.toMinutes()));
-        message.setWaitersTold(area.told());
+        area.reservedSeats().histogram().forEach(length -> message.addMinutesByReservedSeats(length.toMinutes()));
+        message.setWaitersTold(area.notifiedCount());
         Stream.of(Proof.values())
-                .filter(proof -> area.proven(proof) > 0)
-                .forEach(proof -> message.putProven(proof.field(), area.proven(proof)));
-        area.waited().map(Duration::toMinutes).ifPresent(message::setMedianWaitMinutes);
+                .filter(proof -> area.provenCheckIns(proof) > 0)
+                .forEach(proof -> message.putProven(proof.field(), area.provenCheckIns(proof)));
+        area.medianWait().map(Duration::toMinutes).ifPresent(message::setMedianWaitMinutes);
         area.hours()
                 .forEach((hour, minutes) -> message.addHours(HourReport.newBuilder()
                         .setWeekday(hour.day().getValue())
@@ -141,7 +141,7 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         return message.build();
     }
 
-    private static LoanReport message(LoanFigures figures) {
+    private static LoanReport message(LoanCounts figures) {
         return LoanReport.newBuilder()
                 .setKind(LoanPlace.Kind.valueOf(figures.kind().name()))
                 .setPlaces(figures.places())

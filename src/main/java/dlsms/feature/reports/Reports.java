@@ -1,18 +1,18 @@
 package dlsms.feature.reports;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.History;
-import dlsms.feature.loans.LoanFigures;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.HistoryReader;
+import dlsms.feature.loans.LoanCounts;
 import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -42,15 +42,15 @@ public final class Reports {
     private static final int DAYS_DEFAULT = 28;
 
     /** The maximum number of past reservations that a report reads, newest first. */
-    static final int PAST_SEARCHED_MAX = 2_000_000;
+    static final int HISTORY_SEARCH_MAX = 2_000_000;
 
     /** How many times a report is recomputed if reservations were moved to the totals while it was running. */
-    private static final int REPEATS_MAX = 3;
+    private static final int RETRIES_MAX = 3;
 
     /**
      * How many days before a period to look for totals, which prove that its reservations were counted before deletion.
      */
-    private static final int DAYS_BEFORE = 14;
+    private static final int TOTALS_LOOKBACK_DAYS = 14;
 
     private final Gateway gateway;
     private final NoticeList notices;
@@ -78,7 +78,7 @@ public final class Reports {
             LocalDate last,
             BranchReport figures,
             List<Attendance.Group> groups,
-            List<LoanFigures> loans,
+            List<LoanCounts> loans,
             Calendar calendar,
             boolean isIncomplete) {
 
@@ -106,48 +106,48 @@ public final class Reports {
         }
     }
 
-    public CompletableFuture<Result<Report>> of(Call call, String branch, Days days) {
-        return of(call, branch, days, REPEATS_MAX);
+    public CompletableFuture<Result<Report>> build(Call call, String branch, Days days) {
+        return build(call, branch, days, RETRIES_MAX);
     }
 
-    private CompletableFuture<Result<Report>> of(Call call, String branch, Days days, int repeats) {
+    private CompletableFuture<Result<Report>> build(Call call, String branch, Days days, int retries) {
         Instant now = gateway.now();
-        History history = gateway.machine().history();
+        HistoryReader history = gateway.machine().history();
         return gateway.readBranch(call, branch, (state, name) -> ReportInput.of(state, name, history.version(), now))
-                .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
+                .thenCompose(result -> result.flatMap(input -> input.period(days, now))
                         .then(period -> gateway.runAsync(() -> report(period, now))
-                                .thenCompose(report -> repeats > 0
+                                .thenCompose(report -> retries > 0
                                                 && history.version()
-                                                        != period.moment().version()
-                                        ? of(call, branch, days, repeats - 1)
+                                                        != period.input().version()
+                                        ? build(call, branch, days, retries - 1)
                                         : CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis())))));
     }
 
     /**
      * The parts of the state that a report needs.
      *
-     * @param last the newest reservation's number
+     * @param lastReservationId the newest reservation's number
      * @param retentionDays 0 if history is kept for ever
-     * @param version see {@link History#version}
+     * @param version see {@link HistoryReader#version}
      */
     private record ReportInput(
             String branch,
             Timetable seats,
             Calendars calendars,
-            int last,
+            int lastReservationId,
             List<User> users,
-            List<LoanFigures> loans,
+            List<LoanCounts> loans,
             int retentionDays,
             long version) {
 
-        static ReportInput of(SeatState state, String branch, long version, Instant now) {
+        static ReportInput of(LibraryState state, String branch, long version, Instant now) {
             return new ReportInput(
                     branch,
                     state.timetable(),
                     state.calendars(),
                     state.lastIds().reservation(),
                     List.copyOf(state.users()),
-                    LoanFigures.of(state.loans(), branch, now),
+                    LoanCounts.of(state.loans(), branch, now),
                     state.retention().days(),
                     version);
         }
@@ -159,48 +159,50 @@ public final class Reports {
             LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
             return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
                     ? Result.failed(Failure.Invalid.of(
-                            Failure.Flaw.BAD_VALUE,
+                            Failure.InvalidReason.BAD_VALUE,
                             "first_day",
                             "first_day is not after last_day, and at most " + DAYS_MAX + " days before it"))
                     : Result.ok(new Period(this, branch, first, last));
         }
     }
 
-    private record Period(ReportInput moment, String branch, LocalDate first, LocalDate last) {
+    private record Period(ReportInput input, String branch, LocalDate first, LocalDate last) {
 
         Slot slot() {
-            Calendar calendar = moment.calendars().at(new Scope(branch, ""));
-            return new Slot(calendar.begin(first), calendar.begin(last.plusDays(1)));
+            Calendar calendar = input.calendars().at(new Scope(branch, ""));
+            return new Slot(calendar.startOfDay(first), calendar.startOfDay(last.plusDays(1)));
         }
     }
 
     private Report report(Period period, Instant now) {
-        Slot when = period.slot();
-        List<SeatSchedule> schedules = period.moment().seats().seats().stream()
+        Slot timeRange = period.slot();
+        List<SeatSchedule> schedules = period.input().seats().seats().stream()
                 .filter(each -> each.seat().branch().equals(period.branch()))
                 .toList();
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
-        var report = new BranchReport(when, now, seats, period.moment().calendars()::at);
-        schedules.forEach(each -> each.after(when.start(), Integer.MAX_VALUE).forEach(report::add));
+        var report = new BranchReport(timeRange, now, seats, period.input().calendars()::at);
+        schedules.forEach(
+                each -> each.endingAfter(timeRange.start(), Integer.MAX_VALUE).forEach(report::add));
         var read = new LongSummaryStatistics();
-        PastReservations.since(gateway.machine(), when.start(), period.moment().last(), PAST_SEARCHED_MAX, past -> {
-            read.accept(past.created().getEpochSecond());
-            report.add(past);
-        });
-        notices.waits(gateway.appliedIndex(), when).forEach(report::add);
-        History history = gateway.machine().history();
-        Calendars calendars = period.moment().calendars();
+        PastReservations.forEachSince(
+                gateway.machine(), timeRange.start(), period.input().lastReservationId(), HISTORY_SEARCH_MAX, past -> {
+                    read.accept(past.created().getEpochSecond());
+                    report.add(past);
+                });
+        notices.waitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
+        HistoryReader history = gateway.machine().history();
+        Calendars calendars = period.input().calendars();
         // Read one more day at each end, because an area may be in a different time zone than its branch.
-        history.totals(
+        history.forEachTotal(
                 period.branch(),
                 period.first().minusDays(1),
                 period.last().plusDays(1),
                 totals -> report.add(totals, calendars.at(totals.area())));
-        boolean isUnread = read.getCount() >= PAST_SEARCHED_MAX
-                && read.getMin() > when.start().getEpochSecond();
-        boolean isIncomplete = isUnread
-                || isDeletedUncounted(period, now)
-                || history.version() != period.moment().version();
+        boolean isTruncated = read.getCount() >= HISTORY_SEARCH_MAX
+                && read.getMin() > timeRange.start().getEpochSecond();
+        boolean isIncomplete = isTruncated
+                || mayHaveUncountedDeletions(period, now)
+                || history.version() != period.input().version();
         Calendar calendar = calendars.at(new Scope(period.branch(), ""));
         return new Report(
                 period.branch(),
@@ -208,28 +210,29 @@ public final class Reports {
                 period.last(),
                 report,
                 groups(period, report),
-                period.moment().loans(),
+                period.input().loans(),
                 calendar,
                 isIncomplete);
     }
 
     // Returns whether retention may have deleted reservations without adding them to the totals, as it did below level
     // 2.
-    private boolean isDeletedUncounted(Period period, Instant now) {
-        int kept = period.moment().retentionDays();
+    private boolean mayHaveUncountedDeletions(Period period, Instant now) {
+        int kept = period.input().retentionDays();
         if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {
             return false;
         }
         List<DayTotals> earlier = new ArrayList<>();
         gateway.machine()
                 .history()
-                .totals(period.branch(), period.first().minusDays(DAYS_BEFORE), period.first(), earlier::add);
+                .forEachTotal(
+                        period.branch(), period.first().minusDays(TOTALS_LOOKBACK_DAYS), period.first(), earlier::add);
         return earlier.isEmpty();
     }
 
     private static List<Attendance.Group> groups(Period period, BranchReport report) {
-        Map<UserId, String> groups = period.moment().users().stream()
-                .collect(Collectors.toMap(User::id, user -> user.standing().group()));
+        Map<UserId, String> groups = period.input().users().stream()
+                .collect(Collectors.toMap(User::id, user -> user.details().group()));
         return report.attendance().groups(user -> groups.getOrDefault(user, ""));
     }
 }

@@ -1,8 +1,8 @@
 package dlsms.feature.reports;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.value.Figure;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.value.Figure;
+import dlsms.core.model.value.Slot;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public record UseSummary(
     static UseSummary of(BranchReport report, Calendar calendar, LocalDate first, LocalDate last) {
         Collection<SeatMinutes> days =
                 report.days().subMap(first, last.plusDays(1)).values();
-        var when = new Slot(calendar.begin(first), calendar.begin(last.plusDays(1)));
+        var period = new Slot(calendar.startOfDay(first), calendar.startOfDay(last.plusDays(1)));
         return new UseSummary(
                 first,
                 last,
@@ -40,7 +40,10 @@ public record UseSummary(
                 days.stream().mapToLong(SeatMinutes::pastOpen).sum(),
                 days.stream().mapToLong(SeatMinutes::pastLent).sum(),
                 days.stream().mapToLong(SeatMinutes::used).sum(),
-                report.inUse().peak(when).map(SeatCounts.Peak::seats).orElse(0),
+                report.inUse()
+                        .peak(period)
+                        .map(ConcurrentSeatCounter.Peak::seats)
+                        .orElse(0),
                 report.count(Figure.RESERVATIONS, first, last),
                 report.count(Figure.USED, first, last),
                 report.count(Figure.NO_SHOWS, first, last),

@@ -1,11 +1,11 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
 import dlsms.integration.sheet.CalendarFile;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -21,7 +21,7 @@ public record CalendarIds(String installation, int lastNumbered) {
     /** The UIDs below level 3. */
     public static final CalendarIds NUMBERED = new CalendarIds("", Integer.MAX_VALUE);
 
-    public static CalendarIds in(SeatState state) {
+    public static CalendarIds from(LibraryState state) {
         return !state.has(Behaviour.CALENDAR_IDS_PER_STAY)
                 ? NUMBERED
                 : new CalendarIds(
@@ -32,7 +32,7 @@ public record CalendarIds(String installation, int lastNumbered) {
         var origin = ReservationDetails.Origin.of(reservation);
         int number = origin.id().value();
         if (number <= lastNumbered) {
-            return CalendarFile.idOfReservation(number);
+            return CalendarFile.legacyReservationUid(number);
         }
         // The time distinguishes stays that get the same number in two restores of one backup.
         String name = installation + "/" + number + "/" + Micros.of(origin.created());

@@ -1,9 +1,9 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.command.DrawCommand;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
@@ -45,25 +45,25 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> WishMessages.wish(
+                        user -> SeatPreferenceProtos.toCriteria(
                                         user,
                                         request.getStartTime(),
                                         request.getEndTime(),
                                         request.getPreferencesList())
-                                .then(wish -> enter(incoming, wish, request))),
+                                .then(criteria -> enter(incoming, criteria, request))),
                 DailyDrawApi::entry);
     }
 
-    private CompletableFuture<Result<DailyDraws.Entered>> enter(
-            CallContext incoming, SeatWish wish, EnterDailyDrawRequest request) {
-        Call call = incoming.resolving(request);
-        return Result.each(request.getWeekdaysList(), DailyDrawApi::weekday)
+    private CompletableFuture<Result<DailyDraws.EntryView>> enter(
+            CallContext incoming, SeatCriteria criteria, EnterDailyDrawRequest request) {
+        Call call = incoming.callWithInputHash(request);
+        return Result.mapAll(request.getWeekdaysList(), DailyDrawApi::weekday)
                 .then(weekdays -> rooms.invite(
                         call,
-                        wish.user(),
-                        new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                        party -> draws.enter(call, new DrawCommand.EnterDraw(wish.with(party), weekdays)),
-                        first -> draws.entered(call, first)));
+                        criteria.user(),
+                        new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
+                        party -> draws.enter(call, new DrawCommand.EnterDraw(criteria.with(party), weekdays)),
+                        first -> draws.toEntryView(call, first)));
     }
 
     private static Result<DayOfWeek> weekday(int number) {
@@ -77,7 +77,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
         Replies.send(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> draws.ofUser(incoming.read(), user)),
+                        incoming.read(), request.getUser(), user -> draws.listForUser(incoming.read(), user)),
                 own -> ListDailyDrawEntriesResponse.newBuilder()
                         .addAllEntries(
                                 own.entries().stream().map(DailyDrawApi::entry).toList())
@@ -103,29 +103,29 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
     public void listDailyDraws(ListDailyDrawsRequest request, StreamObserver<ListDailyDrawsResponse> to) {
         Replies.send(
                 to,
-                incoming -> draws.inBranch(incoming.read(), request.getBranch()),
+                incoming -> draws.listForBranch(incoming.read(), request.getBranch()),
                 all -> ListDailyDrawsResponse.newBuilder()
                         .addAllDraws(all.stream().map(DailyDrawApi::draw).toList())
                         .build());
     }
 
-    public static DailyDrawEntry entry(DailyDraws.Entered entered) {
-        DrawEntry entry = entered.entry();
+    public static DailyDrawEntry entry(DailyDraws.EntryView view) {
+        DrawEntry entry = view.entry();
         var message = DailyDrawEntry.newBuilder()
                 .setId(entry.number())
                 .setUserId(entry.user().value())
                 .setBranch(entry.area().branch())
-                .setStartTime(Convert.timestamp(entry.wish().slot().start()))
-                .setEndTime(Convert.timestamp(entry.wish().slot().end()))
-                .setDrawTime(Convert.timestamp(entered.drawTime()))
-                .setPeople(entry.wish().party().people())
-                .addAllGuests(entered.guests())
-                .setRoomAnswer(entry.wish().party().roomAnswer())
+                .setStartTime(Convert.timestamp(entry.criteria().slot().start()))
+                .setEndTime(Convert.timestamp(entry.criteria().slot().end()))
+                .setDrawTime(Convert.timestamp(view.drawTime()))
+                .setPeople(entry.criteria().party().people())
+                .addAllGuests(view.guests())
+                .setRoomAnswer(entry.criteria().party().roomAnswer())
                 .setStopped(!entry.isActive());
-        entered.requested()
+        view.requested()
                 .ifPresent(slot -> message.setRequestedStartTime(Convert.timestamp(slot.start()))
                         .setRequestedEndTime(Convert.timestamp(slot.end())));
-        entry.wish().preferences().forEach(each -> message.addPreferences(WishMessages.of(each)));
+        entry.criteria().preferences().forEach(each -> message.addPreferences(SeatPreferenceProtos.of(each)));
         entry.weekdays().forEach(day -> message.addWeekdays(day.getValue()));
         return message.build();
     }

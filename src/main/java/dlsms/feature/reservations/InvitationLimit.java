@@ -1,8 +1,8 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Guest;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -19,49 +19,50 @@ import java.util.function.Supplier;
  */
 final class InvitationLimit {
 
-    private static final String NAME = "invitationsMax";
-    private static final int AT_ONCE = 10;
-    private static final Duration EACH = Duration.ofHours(1);
+    private static final String LIMIT_NAME = "invitationsMax";
+    private static final int BURST_INVITATIONS_MAX = 10;
+    private static final Duration REFILL_INTERVAL = Duration.ofHours(1);
     private static final int PAIRS_MAX = 100_000;
 
     /** An ID and an address count separately, or a refusal would reveal that they belong to one person. */
     private record Pair(UserId host, Guest guest) {}
 
     private final Gateway gateway;
-    private final RateLimiter<Pair> sent = new RateLimiter<>(System::nanoTime, AT_ONCE, EACH, PAIRS_MAX);
+    private final RateLimiter<Pair> limiter =
+            new RateLimiter<>(System::nanoTime, BURST_INVITATIONS_MAX, REFILL_INTERVAL, PAIRS_MAX);
 
     InvitationLimit(Gateway gateway) {
         this.gateway = gateway;
     }
 
     /** Runs a write that invites the guests, unless one has been invited too often. Only successful writes count. */
-    <T> CompletableFuture<Result<T>> limit(
+    <T> CompletableFuture<Result<T>> runLimited(
             Call call, UserId host, List<Guest> guests, Supplier<CompletableFuture<Result<T>>> write) {
         if (guests.isEmpty() || !call.actor().rights().isNone()) {
             return write.get();
         }
-        return gateway.read(call.here(0), state -> counted(state, host, guests))
+        return gateway.read(call.withLocalRead(0), state -> limitedPairs(state, host, guests))
                 .thenCompose(read -> read.then(pairs -> {
                     long millis =
-                            pairs.stream().mapToLong(sent::waitMillis).max().orElse(0);
+                            pairs.stream().mapToLong(limiter::waitMillis).max().orElse(0);
                     if (millis > 0) {
-                        return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(NAME, millis)));
+                        return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(LIMIT_NAME, millis)));
                     }
                     return write.get().thenApply(result -> {
                         if (result instanceof Result.Ok<T> && !result.basis().replayed()) {
-                            pairs.forEach(sent::spend);
+                            pairs.forEach(limiter::consume);
                         }
                         return result;
                     });
                 }));
     }
 
-    private static List<Pair> counted(SeatState state, UserId host, List<Guest> guests) {
+    private static List<Pair> limitedPairs(LibraryState state, UserId host, List<Guest> guests) {
         return guests.stream()
                 .filter(guest -> state.parties()
                         .confirmedBy(guest.user())
                         .noneMatch(room -> room.user().equals(host)
-                                && room.party().guests().contains(guest.answering(true))))
+                                && room.party().guests().contains(guest.withAnswer(true))))
                 .map(guest -> new Pair(host, guest))
                 .toList();
     }

@@ -1,17 +1,17 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.settings.Places;
-import dlsms.integration.auth.CalendarAddresses;
+import dlsms.integration.auth.CalendarFileNames;
 import dlsms.integration.language.Language;
 import dlsms.integration.sheet.CalendarFile;
 import dlsms.service.Call;
@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  */
 public final class PersonalCalendars {
 
-    private static final Reservations.Wanted COMING =
-            new Reservations.Wanted(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
+    private static final Reservations.Filter UPCOMING =
+            new Reservations.Filter(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
 
     private final Gateway gateway;
     private final Places places;
@@ -63,16 +63,16 @@ public final class PersonalCalendars {
 
     /** Returns the address of a user's calendar feed. */
     public CompletableFuture<Result<String>> address(Call call, UserId id) {
-        return Inputs.check(Inputs.mayAskFor(call, id))
+        return Inputs.check(Inputs.checkActsFor(call, id))
                 .then(valid -> gateway.read(call, state -> state.user(id)))
-                .thenApply(result -> result.flatMap(PersonalCalendars::known)
-                        .map(user -> addresses().of(user)));
+                .thenApply(result -> result.flatMap(PersonalCalendars::requireUser)
+                        .map(user -> addresses().fileName(user)));
     }
 
     /** Invalidates the address of a user's calendar feed, and returns the new one. */
     public CompletableFuture<Result<String>> renew(Call call, UserId id) {
         return gateway.change(call, new PrivacyCommand.RenewCalendar(id), User.class)
-                .thenApply(result -> result.map(user -> addresses().of(user)));
+                .thenApply(result -> result.map(user -> addresses().fileName(user)));
     }
 
     /**
@@ -84,28 +84,28 @@ public final class PersonalCalendars {
         Language texts = gateway.translations().choose(language);
         return gateway.read(
                         call,
-                        state -> CalendarAddresses.user(address)
+                        state -> CalendarFileNames.parseUserId(address)
                                 .flatMap(state::user)
-                                .filter(user -> isOf(user, address)))
-                .thenApply(result -> result.flatMap(PersonalCalendars::known))
-                .thenCompose(result -> result.then(user -> coming(call.by(user), user.id())))
-                .thenCompose(result -> result.then(coming ->
-                        places.all(call).thenApply(known -> known.map(details -> file(coming, details, texts)))));
+                                .filter(user -> isAddressOf(user, address)))
+                .thenApply(result -> result.flatMap(PersonalCalendars::requireUser))
+                .thenCompose(result -> result.then(user -> upcoming(call.withActor(user), user.id())))
+                .thenCompose(result -> result.then(upcoming ->
+                        places.all(call).thenApply(known -> known.map(details -> file(upcoming, details, texts)))));
     }
 
     private record Agenda(CalendarIds ids, List<Entry> stays) {}
 
     private record Entry(Reservations.Detail detail, Instant modified) {}
 
-    private CompletableFuture<Result<Agenda>> coming(Call call, UserId user) {
+    private CompletableFuture<Result<Agenda>> upcoming(Call call, UserId user) {
         Instant now = gateway.now();
         return reservations
-                .agenda(call, user, COMING, now)
-                .thenCompose(result -> gateway.readAfter(
+                .agenda(call, user, UPCOMING, now)
+                .thenCompose(result -> gateway.readAfterWrite(
                         call,
                         result,
                         (state, own) -> new Agenda(
-                                CalendarIds.in(state),
+                                CalendarIds.from(state),
                                 Stream.concat(
                                                 own.stream().map(Reservations.Detail::reservation),
                                                 meetings(state, user, now))
@@ -114,38 +114,38 @@ public final class PersonalCalendars {
     }
 
     /** Reads the reservation again, so that an older version never gets the time of a newer one. */
-    private Entry entry(SeatState state, Reservation earlier) {
+    private Entry entry(LibraryState state, Reservation earlier) {
         Reservation current = state.reservation(earlier.id()).orElse(earlier);
         return new Entry(
                 Reservations.detail(state, current),
-                gateway.machine().calendarChanges().of(current));
+                gateway.machine().calendarChanges().changedAt(current));
     }
 
-    private static Stream<Reservation> meetings(SeatState state, UserId guest, Instant now) {
+    private static Stream<Reservation> meetings(LibraryState state, UserId guest, Instant now) {
         return state.parties()
                 .confirmedBy(guest)
                 .filter(room -> room.slot().end().isAfter(now));
     }
 
-    private boolean isOf(User user, String address) {
+    private boolean isAddressOf(User user, String address) {
         return gateway.secretsFor(user.id()).stream()
-                .anyMatch(secret -> new CalendarAddresses(secret).isOf(user, address));
+                .anyMatch(secret -> new CalendarFileNames(secret).matches(user, address));
     }
 
-    private CalendarAddresses addresses() {
-        return new CalendarAddresses(gateway.clusterSecret());
+    private CalendarFileNames addresses() {
+        return new CalendarFileNames(gateway.clusterSecret());
     }
 
-    private static Result<User> known(Optional<User> found) {
+    private static Result<User> requireUser(Optional<User> found) {
         return Result.of(found, Refusal.ACCOUNT_UNKNOWN);
     }
 
-    private byte[] file(Agenda coming, Map<Scope, PlaceDetails> places, Language texts) {
+    private byte[] file(Agenda upcoming, Map<Scope, PlaceDetails> places, Language texts) {
         return CalendarFile.write(
-                say(texts, "calendar", Map.of()),
+                format(texts, "calendar", Map.of()),
                 gateway.now(),
-                coming.stays().stream()
-                        .map(each -> event(each, coming.ids(), places, texts))
+                upcoming.stays().stream()
+                        .map(each -> event(each, upcoming.ids(), places, texts))
                         .toList());
     }
 
@@ -159,7 +159,12 @@ public final class PersonalCalendars {
                 CalendarFile.revision(origin.created(), entry.modified()),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                title(texts, seat.shown(), seat.isRoom(), name(places, Scope.of(seat), texts), reservation.isPending()),
+                title(
+                        texts,
+                        seat.displayName(),
+                        seat.isRoom(),
+                        name(places, Scope.of(seat), texts),
+                        reservation.isPending()),
                 name(places, new Scope(seat.branch(), ""), texts),
                 reservation.isPending(),
                 link(site, reservation),
@@ -169,9 +174,9 @@ public final class PersonalCalendars {
 
     /** Returns the title of a stay in a calendar. */
     public static String title(Language texts, String seat, boolean isRoom, String area, boolean isPending) {
-        String title =
-                say(texts, isRoom ? "seat_room" : "seat", Map.of("seat", seat)) + (area.isEmpty() ? "" : " · " + area);
-        return texts.directed(isPending ? say(texts, "tentative", Map.of("title", title)) : title);
+        String title = format(texts, isRoom ? "seat_room" : "seat", Map.of("seat", seat))
+                + (area.isEmpty() ? "" : " · " + area);
+        return texts.withDirectionMark(isPending ? format(texts, "tentative", Map.of("title", title)) : title);
     }
 
     /** Returns the tag that a title declares. Left-to-right titles keep the plain form that programs may rely on. */
@@ -180,10 +185,10 @@ public final class PersonalCalendars {
     }
 
     private static String name(Map<Scope, PlaceDetails> places, Scope place, Language texts) {
-        return places.getOrDefault(place, PlaceDetails.none(0, place)).shown(texts.tag());
+        return places.getOrDefault(place, PlaceDetails.empty(0, place)).displayName(texts.tag());
     }
 
-    private static String say(Language texts, String key, Map<String, String> values) {
-        return texts.say("email", key, values).orElseThrow();
+    private static String format(Language texts, String key, Map<String, String> values) {
+        return texts.format("email", key, values).orElseThrow();
     }
 }

@@ -2,15 +2,15 @@ package dlsms.feature.reservations;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -18,9 +18,9 @@ import dlsms.service.Gateway;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
-import dlsms.service.grpc.Masks;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
+import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.BatchCreateReservationsRequest;
 import dlsms.wire.v1.BatchCreateReservationsResponse;
 import dlsms.wire.v1.CalendarAddress;
@@ -63,14 +63,14 @@ import java.util.stream.Collectors;
 /** Implements the gRPC service dlsms.v1.ReservationService. */
 public final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImplBase {
 
-    private static final int PAGE_DEFAULT = 100;
-    private static final int PAGE_MAX = 1_000;
-    private static final int DAY_PAGE_MAX = 5_000;
+    private static final int PAGE_SIZE_DEFAULT = 100;
+    private static final int PAGE_SIZE_MAX = 1_000;
+    private static final int BRANCH_PAGE_SIZE_MAX = 5_000;
     private static final String END_TIME = "end_time";
 
     private final Gateway gateway;
     private final Reservations reservations;
-    private final SeveralReservations several;
+    private final BatchReservations batches;
     private final ReservationList list;
     private final PersonalCalendars calendars;
     private final dlsms.feature.reservations.SeatActions actions;
@@ -86,7 +86,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             Accounts accounts) {
         this.gateway = gateway;
         this.reservations = reservations;
-        this.several = new SeveralReservations(gateway);
+        this.batches = new BatchReservations(gateway);
         this.list = list;
         this.calendars = calendars;
         this.actions = new dlsms.feature.reservations.SeatActions(gateway);
@@ -106,16 +106,16 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     private CompletableFuture<Result<Reservation>> reserve(
             CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
-        Function<PartyWish, SeatCommand.Reserve> command =
-                party -> new SeatCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
-        var form = new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
+        Function<PartyRequest, LibraryCommand.Reserve> command =
+                party -> new LibraryCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
+        var form = new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
         if (request.getValidateOnly()) {
-            return rooms.trial(incoming.read(), user, form)
+            return rooms.dryRunParty(incoming.read(), user, form)
                     .thenCompose(result -> result.then(trial -> reservations
-                            .tryToReserve(incoming.read(), command.apply(trial.party()))
-                            .thenCompose(tried -> reservations.detailed(incoming.read(), tried))
-                            .thenApply(tried ->
-                                    tried.map(detail -> ReservationMessages.ofTrial(detail, trial.entered())))))
+                            .dryRunReserve(incoming.read(), command.apply(trial.party()))
+                            .thenCompose(tried -> reservations.withDetails(incoming.read(), tried))
+                            .thenApply(
+                                    tried -> tried.map(detail -> ReservationProtos.ofDryRun(detail, trial.entered())))))
                     .thenApply(result -> Accounts.mayLearnName(incoming.read(), request.getUser(), user)
                             ? result
                             : result.map(tried -> tried.toBuilder()
@@ -123,16 +123,16 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                                     .clearStudentId()
                                     .build()));
         }
-        Call call = form.guests().isEmpty() ? incoming.call("") : incoming.resolving(request);
+        Call call = form.guests().isEmpty() ? incoming.call("") : incoming.callWithInputHash(request);
         return rooms.invite(
                         call,
                         user,
                         form,
-                        party -> reservations.reserve(call.because(request.getReason()), command.apply(party)),
+                        party -> reservations.reserve(call.withReason(request.getReason()), command.apply(party)),
                         first -> CompletableFuture.completedFuture(
                                 first.map(outcome -> ((Outcome.Reserved) outcome).reservation())))
-                .thenCompose(written -> reservations.detailed(incoming.read(), written))
-                .thenApply(written -> written.map(ReservationMessages::of));
+                .thenCompose(written -> reservations.withDetails(incoming.read(), written))
+                .thenApply(written -> written.map(ReservationProtos::of));
     }
 
     @Override
@@ -142,27 +142,27 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> WishMessages.wish(
+                        user -> SeatPreferenceProtos.toCriteria(
                                         user,
                                         request.getStartTime(),
                                         request.getEndTime(),
                                         request.getPreferencesList())
-                                .then(wish -> reserveAny(incoming, wish, request))),
-                WishMessages::of);
+                                .then(criteria -> reserveAny(incoming, criteria, request))),
+                SeatPreferenceProtos::of);
     }
 
-    private CompletableFuture<Result<SeveralReservations.Fitted>> reserveAny(
-            CallContext incoming, SeatWish wish, ReserveAnySeatRequest request) {
+    private CompletableFuture<Result<BatchReservations.AnySeatResult>> reserveAny(
+            CallContext incoming, SeatCriteria criteria, ReserveAnySeatRequest request) {
         int together = request.getTogether() == 0 ? 1 : request.getTogether();
-        Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.resolving(request);
+        Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.callWithInputHash(request);
         return rooms.invite(
                 call,
-                wish.user(),
-                new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                party -> several.reserveAny(
-                        call.because(request.getReason()),
-                        new SeatCommand.ReserveAny(wish.with(party), together, request.getJoinWaitlist())),
-                first -> several.fitted(call, first));
+                criteria.user(),
+                new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
+                party -> batches.reserveAny(
+                        call.withReason(request.getReason()),
+                        new LibraryCommand.ReserveAny(criteria.with(party), together, request.getJoinWaitlist())),
+                first -> batches.toAnySeatResult(call, first));
     }
 
     @Override
@@ -171,35 +171,35 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
         Replies.send(
                 to,
-                incoming -> Result.each(request.getReservationsList(), ReservationApi::seatTime)
-                        .then(wanted -> accounts.withUser(
+                incoming -> Result.mapAll(request.getReservationsList(), ReservationApi::seatTime)
+                        .then(requested -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
-                                user -> reserveSeveral(incoming, user, wanted, request))),
-                made -> BatchCreateReservationsResponse.newBuilder()
+                                user -> reserveSeveral(incoming, user, requested, request))),
+                created -> BatchCreateReservationsResponse.newBuilder()
                         .addAllReservations(
-                                made.stream().map(ReservationMessages::of).toList())
+                                created.stream().map(ReservationProtos::of).toList())
                         .build());
     }
 
     private CompletableFuture<Result<List<Reservations.Detail>>> reserveSeveral(
             CallContext incoming,
             UserId user,
-            List<SeatCommand.SeatTime> wanted,
+            List<LibraryCommand.SeatTime> requested,
             BatchCreateReservationsRequest request) {
         int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
-        Call call = incoming.resolving(request);
+        Call call = incoming.callWithInputHash(request);
         return rooms.invite(
                 call,
                 user,
-                new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                party -> several.reserve(call, user, wanted, weeks, party),
-                first -> several.detailed(call, first));
+                new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
+                party -> batches.reserve(call, user, requested, weeks, party),
+                first -> batches.withDetails(call, first));
     }
 
-    private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {
-        return Convert.slot(wanted.getStartTime(), wanted.getEndTime())
-                .map(slot -> new SeatCommand.SeatTime(new SeatId(wanted.getSeatId()), slot));
+    private static Result<LibraryCommand.SeatTime> seatTime(SeatTime requested) {
+        return Convert.slot(requested.getStartTime(), requested.getEndTime())
+                .map(slot -> new LibraryCommand.SeatTime(new SeatId(requested.getSeatId()), slot));
     }
 
     @Override
@@ -209,7 +209,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 to,
                 incoming -> Convert.window(request.getStartTime(), request.getEndTime())
                         .then(time -> reservations.move(
-                                incoming.call("").because(request.getReason()),
+                                incoming.call("").withReason(request.getReason()),
                                 id,
                                 new SeatId(request.getSeatId()),
                                 request.getCode(),
@@ -221,48 +221,48 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> reservations.get(incoming.read(), new ReservationId(request.getReservationId())),
-                ReservationMessages::of);
+                ReservationProtos::of);
     }
 
     @Override
     public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> to) {
-        var wanted = new Reservations.Wanted(statuses(request.getStatusesList()), request.getUpcomingOnly());
+        var requested = new Reservations.Filter(statuses(request.getStatusesList()), request.getUpcomingOnly());
         Instant now = gateway.now();
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
                         .then(page -> accounts.withUser(
                                         incoming.read(),
                                         request.getUser(),
-                                        user -> reservations.agenda(incoming.read(), user, wanted, now))
+                                        user -> reservations.agenda(incoming.read(), user, requested, now))
                                 .thenApply(result -> result.flatMap(all -> list(page, all, now)))),
                 response -> response);
     }
 
     private static Result<ListReservationsResponse> list(Page page, List<Reservations.Detail> all, Instant now) {
-        Optional<AgendaPlace> after = AgendaPlace.parse(page.after());
+        Optional<AgendaSortKey> after = AgendaSortKey.parse(page.after());
         if (after.isEmpty() && !page.after().isEmpty()) {
             return Page.badToken();
         }
         List<Reservations.Detail> rest = all.stream()
-                .dropWhile(each -> after.filter(end -> place(each, now).compareTo(end) <= 0)
+                .dropWhile(each -> after.filter(end -> sortKey(each, now).compareTo(end) <= 0)
                         .isPresent())
                 .toList();
         return Result.ok(ListReservationsResponse.newBuilder()
                 .addAllReservations(
-                        page.of(rest).stream().map(ReservationMessages::of).toList())
-                .setNextPageToken(page.next(rest, each -> place(each, now)))
+                        page.of(rest).stream().map(ReservationProtos::of).toList())
+                .setNextPageToken(page.nextToken(rest, each -> sortKey(each, now)))
                 .build());
     }
 
-    private static AgendaPlace place(Reservations.Detail detail, Instant now) {
-        return AgendaPlace.of(detail.reservation(), now);
+    private static AgendaSortKey sortKey(Reservations.Detail detail, Instant now) {
+        return AgendaSortKey.of(detail.reservation(), now);
     }
 
-    private static Set<dlsms.core.seat.Reservation.Status> statuses(List<Reservation.Status> wanted) {
-        return wanted.stream()
+    private static Set<dlsms.core.model.Reservation.Status> statuses(List<Reservation.Status> requested) {
+        return requested.stream()
                 .filter(status -> status.getNumber() > 0)
-                .map(status -> dlsms.core.seat.Reservation.Status.valueOf(status.name()))
+                .map(status -> dlsms.core.model.Reservation.Status.valueOf(status.name()))
                 .collect(Collectors.toSet());
     }
 
@@ -272,11 +272,12 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         write(
                 to,
                 incoming -> newEnd(request)
-                        .then(end -> reservations.changeEnd(incoming.call("").because(request.getReason()), id, end)));
+                        .then(end ->
+                                reservations.changeEnd(incoming.call("").withReason(request.getReason()), id, end)));
     }
 
     private static Result<Instant> newEnd(UpdateReservationRequest request) {
-        return Masks.only(END_TIME, request.getUpdateMask(), request.getReservation())
+        return UpdateMasks.requireOnly(END_TIME, request.getUpdateMask(), request.getReservation())
                 .flatMap(reservation -> Convert.instant(END_TIME, reservation.getEndTime()));
     }
 
@@ -287,8 +288,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 to,
                 incoming -> reservations
                         .checkIn(incoming.call(""), id, request.getCode())
-                        .thenCompose(written -> reservations.detailed(incoming.read(), written))
-                        .thenApply(found -> found.map(detail -> ReservationMessages.forCaller(
+                        .thenCompose(written -> reservations.withDetails(incoming.read(), written))
+                        .thenApply(found -> found.map(detail -> ReservationProtos.forCaller(
                                 detail, incoming.read().actor()))),
                 answer -> answer);
     }
@@ -296,7 +297,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void cancelReservation(CancelReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.cancel(incoming.call("").because(request.getReason()), id));
+        write(to, incoming -> reservations.cancel(incoming.call("").withReason(request.getReason()), id));
     }
 
     @Override
@@ -320,7 +321,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void endReservation(EndReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.end(incoming.call("").because(request.getReason()), id));
+        write(to, incoming -> reservations.end(incoming.call("").withReason(request.getReason()), id));
     }
 
     @Override
@@ -336,12 +337,17 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             case OCCUPIED -> Result.ok(SeatProblem.Kind.OCCUPIED);
             case BROKEN -> Result.ok(SeatProblem.Kind.BROKEN);
             case KIND_UNSPECIFIED, UNRECOGNIZED ->
-                Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "kind", "kind must be OCCUPIED or BROKEN"));
+                Result.failed(
+                        Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "kind", "kind must be OCCUPIED or BROKEN"));
         };
         write(
                 to,
                 incoming -> problem.then(kind -> reservations.reportProblem(
-                        incoming.resolving(request.toBuilder().clearCode().build()), id, kind, request.getCode())));
+                        incoming.callWithInputHash(
+                                request.toBuilder().clearCode().build()),
+                        id,
+                        kind,
+                        request.getCode())));
     }
 
     @Override
@@ -351,22 +357,22 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> actions.at(incoming.read(), user, new SeatId(request.getSeatId()))),
+                        user -> actions.listAt(incoming.read(), user, new SeatId(request.getSeatId()))),
                 found -> SeatActions.newBuilder()
                         .setReservationId(found.reservation()
-                                .map(dlsms.core.seat.Reservation::number)
+                                .map(dlsms.core.model.Reservation::number)
                                 .orElse(0))
                         .addAllActions(
                                 found.all().stream().map(ReservationApi::action).toList())
                         .build());
     }
 
-    private static SeatAction action(dlsms.feature.reservations.SeatActions.Possible possible) {
+    private static SeatAction action(dlsms.feature.reservations.SeatActions.ActionStatus possible) {
         var action = SeatAction.newBuilder()
                 .setKind(SeatAction.Kind.valueOf(possible.action().name()))
-                .setAllowed(possible.refused().isEmpty());
+                .setAllowed(possible.refusal().isEmpty());
         possible.until().map(Convert::timestamp).ifPresent(action::setEndTime);
-        possible.refused()
+        possible.refusal()
                 .ifPresent(why ->
                         action.setReason(why.reason()).setText(why.text()).putAllDetails(why.isoDetails()));
         return action.build();
@@ -377,44 +383,51 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             ListSeatReservationsRequest request, StreamObserver<ListSeatReservationsResponse> to) {
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_MAX, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX)
                         .then(page -> page.afterTime()
-                                .then(after -> reservations.ofSeat(
+                                .then(after -> reservations.listForSeat(
                                         incoming.read(), new SeatId(request.getSeatId()), after, page.size() + 1))
-                                .thenApply(result -> result.map(found -> ofSeat(page, found)))),
+                                .thenApply(result -> result.map(found -> seatPage(page, found)))),
                 answer -> answer);
     }
 
     // Builds a page whose token is an end time. End times are unique because a seat's open reservations never overlap.
-    private static ListSeatReservationsResponse ofSeat(Page page, List<Reservations.Detail> found) {
+    private static ListSeatReservationsResponse seatPage(Page page, List<Reservations.Detail> found) {
         return ListSeatReservationsResponse.newBuilder()
                 .addAllReservations(
-                        page.of(found).stream().map(ReservationMessages::of).toList())
+                        page.of(found).stream().map(ReservationProtos::of).toList())
                 .setNextPageToken(
-                        page.next(found, each -> each.reservation().slot().end()))
+                        page.nextToken(found, each -> each.reservation().slot().end()))
                 .build();
     }
 
     @Override
     public void listBranchReservations(
             ListBranchReservationsRequest request, StreamObserver<ListBranchReservationsResponse> to) {
-        Result<Page> page = Page.of(request.getPageSize(), request.getPageToken(), DAY_PAGE_MAX, DAY_PAGE_MAX);
+        Result<Page> page =
+                Page.of(request.getPageSize(), request.getPageToken(), BRANCH_PAGE_SIZE_MAX, BRANCH_PAGE_SIZE_MAX);
         Replies.send(
                 to,
                 incoming -> page.flatMap(size -> size.afterNumber()
-                                .flatMap(after -> Convert.ordered(request.getStartTime(), request.getEndTime())
-                                        .map(when -> new ReservationList.OfBranch(
-                                                request.getBranch(), when, request.getOver(), after, size.size() + 1))))
-                        .then(wanted -> list.ofBranch(incoming.read(), wanted)
-                                .thenApply(result -> result.flatMap(found -> page.map(size -> day(size, found))))),
+                                .flatMap(after -> Convert.orderedSlot(request.getStartTime(), request.getEndTime())
+                                        .map(period -> new ReservationList.BranchQuery(
+                                                request.getBranch(),
+                                                period,
+                                                request.getOver(),
+                                                after,
+                                                size.size() + 1))))
+                        .then(requested -> list.listForBranch(incoming.read(), requested)
+                                .thenApply(
+                                        result -> result.flatMap(found -> page.map(size -> branchPage(size, found))))),
                 answer -> answer);
     }
 
-    private static ListBranchReservationsResponse day(Page page, List<Reservations.Detail> found) {
+    private static ListBranchReservationsResponse branchPage(Page page, List<Reservations.Detail> found) {
         return ListBranchReservationsResponse.newBuilder()
                 .addAllReservations(
-                        page.of(found).stream().map(ReservationMessages::of).toList())
-                .setNextPageToken(page.next(found, each -> each.reservation().id()))
+                        page.of(found).stream().map(ReservationProtos::of).toList())
+                .setNextPageToken(
+                        page.nextToken(found, each -> each.reservation().id()))
                 .build();
     }
 
@@ -453,11 +466,11 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     private void write(
             StreamObserver<Reservation> to,
-            Function<CallContext, CompletableFuture<Result<dlsms.core.seat.Reservation>>> useCase) {
+            Function<CallContext, CompletableFuture<Result<dlsms.core.model.Reservation>>> useCase) {
         Replies.send(
                 to,
-                incoming ->
-                        useCase.apply(incoming).thenCompose(written -> reservations.detailed(incoming.read(), written)),
-                ReservationMessages::of);
+                incoming -> useCase.apply(incoming)
+                        .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
+                ReservationProtos::of);
     }
 }

@@ -1,11 +1,11 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -24,13 +24,13 @@ import java.util.function.Consumer;
 public final class ReservationList {
 
     /** The default number of reservations in a list. */
-    public static final int LIMIT_USUAL = 100;
+    public static final int LIMIT_DEFAULT = 100;
 
     /** The upper bound for offset plus limit. */
     public static final int LISTED_MAX = 10_000;
 
     /** The maximum number of past reservations scanned. It is high because the requested status may be rare. */
-    public static final int PAST_SEARCHED_MAX = 100_000;
+    public static final int HISTORY_SEARCH_MAX = 100_000;
 
     private final Gateway gateway;
 
@@ -44,83 +44,85 @@ public final class ReservationList {
      */
     public CompletableFuture<Result<List<Reservations.Detail>>> newest(
             Call call, String status, int limit, int offset) {
-        return Inputs.check(range(limit, offset))
-                .flatMap(valid -> Reservations.status(status))
+        return Inputs.check(validateRange(limit, offset))
+                .flatMap(valid -> Reservations.parseStatuses(status))
                 .then(statuses -> gateway.read(call, ListInput::of)
                         .thenCompose(result ->
-                                result.then(moment -> gateway.runAsync(() -> newest(moment, statuses, offset + limit))
-                                        .thenCompose(found -> detailed(call.here(result.index()), found, offset)))));
+                                result.then(input -> gateway.runAsync(() -> newest(input, statuses, offset + limit))
+                                        .thenCompose(found ->
+                                                withDetails(call.withLocalRead(result.index()), found, offset)))));
     }
 
     /**
      * A query for a branch's reservations in a period, ordered by number.
      *
-     * @param over whether to include past reservations
+     * @param includesPast whether to include past reservations
      * @param after only reservations with a higher number are returned
      */
-    public record OfBranch(String branch, Slot when, boolean over, int after, int max) {}
+    public record BranchQuery(String branch, Slot period, boolean includesPast, int after, int max) {}
 
     /** Returns a branch's reservations in a period, for staff. */
-    public CompletableFuture<Result<List<Reservations.Detail>>> ofBranch(Call call, OfBranch wanted) {
-        return gateway.readBranch(
-                        call, wanted.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)))
+    public CompletableFuture<Result<List<Reservations.Detail>>> listForBranch(Call call, BranchQuery query) {
+        return gateway.readBranch(call, query.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)))
                 .thenCompose(result ->
-                        result.then(there -> gateway.runAsync(() -> ofBranch(there.moment(), there.branch(), wanted))
-                                .thenCompose(found -> detailed(call.here(result.index()), found, 0))));
+                        result.then(there -> gateway.runAsync(() -> listForBranch(there.input(), there.branch(), query))
+                                .thenCompose(found -> withDetails(call.withLocalRead(result.index()), found, 0))));
     }
 
-    private record BranchInput(String branch, ListInput moment) {}
+    private record BranchInput(String branch, ListInput input) {}
 
-    private List<Reservation> ofBranch(ListInput moment, String branch, OfBranch wanted) {
+    private List<Reservation> listForBranch(ListInput input, String branch, BranchQuery query) {
         var found = new TreeMap<ReservationId, Reservation>();
         Consumer<Reservation> add = each -> {
-            if (each.number() > wanted.after() && each.slot().overlaps(wanted.when())) {
+            if (each.number() > query.after() && each.slot().overlaps(query.period())) {
                 found.putIfAbsent(each.id(), each);
             }
         };
-        for (SeatSchedule schedule : moment.seats().seats()) {
+        for (SeatSchedule schedule : input.seats().seats()) {
             if (schedule.seat().branch().equals(branch)) {
-                schedule.after(wanted.when().start(), Integer.MAX_VALUE).forEach(add);
+                schedule.endingAfter(query.period().start(), Integer.MAX_VALUE).forEach(add);
             }
         }
-        if (wanted.over()) {
-            PastReservations.since(
+        if (query.includesPast()) {
+            PastReservations.forEachSince(
                     gateway.machine(),
-                    wanted.when().start(),
-                    moment.last(),
-                    PAST_SEARCHED_MAX,
-                    past -> moment.seats()
+                    query.period().start(),
+                    input.lastReservationId(),
+                    HISTORY_SEARCH_MAX,
+                    past -> input.seats()
                             .seat(past.seat())
                             .filter(schedule -> schedule.seat().branch().equals(branch))
                             .ifPresent(there -> add.accept(past)));
         }
-        return found.values().stream().limit(wanted.max()).toList();
+        return found.values().stream().limit(query.max()).toList();
     }
 
-    private static Optional<Failure> range(int limit, int offset) {
-        boolean fits = limit > 0 && offset >= 0 && (long) limit + offset <= LISTED_MAX;
+    private static Optional<Failure> validateRange(int limit, int offset) {
+        boolean isValid = limit > 0 && offset >= 0 && (long) limit + offset <= LISTED_MAX;
         String text = "limit and offset must not be negative, and not above " + LISTED_MAX + " together";
-        return fits ? Optional.empty() : Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "limit", text));
+        return isValid
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "limit", text));
     }
 
     /**
      * The parts of the state that a list needs.
      *
-     * @param last the newest reservation's number
+     * @param lastReservationId the newest reservation's number
      */
-    private record ListInput(Timetable seats, int last) {
+    private record ListInput(Timetable seats, int lastReservationId) {
 
-        static ListInput of(SeatState state) {
+        static ListInput of(LibraryState state) {
             return new ListInput(state.timetable(), state.lastIds().reservation());
         }
     }
 
-    private List<Reservation> newest(ListInput moment, Set<Reservation.Status> statuses, int max) {
-        var newest = new Newest(statuses, max);
-        for (SeatSchedule seat : moment.seats().seats()) {
-            seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(newest::add);
+    private List<Reservation> newest(ListInput input, Set<Reservation.Status> statuses, int max) {
+        var newest = new NewestCollector(statuses, max);
+        for (SeatSchedule seat : input.seats().seats()) {
+            seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(newest::add);
         }
-        PastReservations.show(gateway.machine(), moment.last(), PAST_SEARCHED_MAX, past -> {
+        PastReservations.scan(gateway.machine(), input.lastReservationId(), HISTORY_SEARCH_MAX, past -> {
             past.forEach(newest::add);
             return !past.isEmpty() && newest.isFullAbove(past.getLast().number() - 1);
         });
@@ -128,13 +130,13 @@ public final class ReservationList {
     }
 
     /** Keeps the newest {@code max} reservations added to it. */
-    private static final class Newest {
+    private static final class NewestCollector {
 
         private final Set<Reservation.Status> statuses;
         private final int max;
         private final TreeMap<ReservationId, Reservation> found = new TreeMap<>();
 
-        Newest(Set<Reservation.Status> statuses, int max) {
+        NewestCollector(Set<Reservation.Status> statuses, int max) {
             this.statuses = statuses;
             this.max = max;
         }
@@ -159,7 +161,8 @@ public final class ReservationList {
         }
     }
 
-    private CompletableFuture<Result<List<Reservations.Detail>>> detailed(Call call, List<Reservation> all, int from) {
+    private CompletableFuture<Result<List<Reservations.Detail>>> withDetails(
+            Call call, List<Reservation> all, int from) {
         return gateway.read(
                 call,
                 state -> all.stream()

@@ -1,25 +1,25 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.rules.SeatRules;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.LibraryRules;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -42,7 +42,7 @@ import java.util.function.Function;
 public final class Reservations {
 
     /** The maximum number of past reservations listed for one user. The newest are kept. */
-    public static final int PAST_SHOWN_MAX = 10_000;
+    public static final int PAST_LISTED_MAX = 10_000;
 
     private static final Comparator<Reservation> BY_START = Comparator.comparing(
                     (Reservation reservation) -> reservation.slot().start())
@@ -51,11 +51,11 @@ public final class Reservations {
     private static final ReservationId NO_NUMBER = new ReservationId(0);
 
     private final Gateway gateway;
-    private final Proofs proofs;
+    private final PresenceProofs proofs;
 
     public Reservations(Gateway gateway) {
         this.gateway = gateway;
-        this.proofs = new Proofs(gateway);
+        this.proofs = new PresenceProofs(gateway);
     }
 
     /**
@@ -78,35 +78,35 @@ public final class Reservations {
     /** Reserves a seat as the original system does, even if the check-in deadline has already passed. */
     public CompletableFuture<Result<Reservation>> reserve(
             Call call, UserId user, SeatId seat, String start, String end) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .flatMap(valid -> Inputs.slot(start, end))
                 .then(slot -> {
                     // Below cluster level 2, the {@code late} flag does not exist and late reservations are always
                     // allowed.
                     boolean late =
                             slot.start().isBefore(gateway.now()) && gateway.has(Behaviour.LATE_RESERVATIONS_REFUSED);
-                    return reserve(call, new SeatCommand.Reserve(user, seat, slot, late));
+                    return reserve(call, new LibraryCommand.Reserve(user, seat, slot, late));
                 });
     }
 
     public CompletableFuture<Result<Reservation>> reserve(Call call, UserId user, SeatId seat, Slot slot) {
-        return reserve(call, new SeatCommand.Reserve(user, seat, slot));
+        return reserve(call, new LibraryCommand.Reserve(user, seat, slot));
     }
 
-    public CompletableFuture<Result<Reservation>> reserve(Call call, SeatCommand.Reserve command) {
-        return Inputs.check(Inputs.mayAskFor(call, command.user()))
+    public CompletableFuture<Result<Reservation>> reserve(Call call, LibraryCommand.Reserve command) {
+        return Inputs.check(Inputs.checkActsFor(call, command.user()))
                 .then(valid -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
     }
 
     /** Validates a reservation without making it. The returned reservation has the number 0. */
-    public CompletableFuture<Result<Reservation>> tryToReserve(Call call, SeatCommand.Reserve command) {
-        var rules = new SeatRules(gateway.machine().policy());
+    public CompletableFuture<Result<Reservation>> dryRunReserve(Call call, LibraryCommand.Reserve command) {
+        var rules = new LibraryRules(gateway.machine().policy());
         return gateway.read(
                         call,
                         state -> rules.decide(state, call.actor(), gateway.now(), command)
                                 .outcome())
                 .thenApply(result -> result.flatMap(outcome -> switch (outcome) {
-                    case Outcome.Reserved(Reservation reservation) -> Result.ok(reservation.numbered(NO_NUMBER));
+                    case Outcome.Reserved(Reservation reservation) -> Result.ok(reservation.withId(NO_NUMBER));
                     case Outcome.Rejected rejected -> Result.failed(new Failure.Rejected(rejected));
                     default -> throw new IllegalStateException("to reserve came to " + outcome);
                 }));
@@ -118,10 +118,13 @@ public final class Reservations {
 
     /** @param code the code shown on a screen; may be empty */
     public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id, String code) {
-        return proofs.of(call, code, state -> state.reservation(id).flatMap(found -> Proofs.Target.of(state, found)))
+        return proofs.determine(
+                        call,
+                        code,
+                        state -> state.reservation(id).flatMap(found -> PresenceProofs.Target.of(state, found)))
                 .thenCompose(result -> result.then(proof -> gateway.propose(
                         call,
-                        new SeatCommand.CheckIn(id, proof),
+                        new LibraryCommand.CheckIn(id, proof),
                         Outcome.CheckedIn.class,
                         Outcome.CheckedIn::reservation)));
     }
@@ -133,11 +136,12 @@ public final class Reservations {
      */
     public CompletableFuture<Result<Reservation>> sitDown(
             Call call, UserId user, SeatId seat, Instant end, String code) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(valid -> proofs.of(call, code, state -> Proofs.Target.of(state, seat, user, gateway.now())))
+        return Inputs.check(Inputs.checkActsFor(call, user))
+                .then(valid -> proofs.determine(
+                        call, code, state -> PresenceProofs.Target.of(state, seat, user, gateway.now())))
                 .thenCompose(result -> result.then(proof -> gateway.propose(
                         call,
-                        new SeatCommand.SitDown(user, seat, end, proof),
+                        new LibraryCommand.SitDown(user, seat, end, proof),
                         Outcome.Reserved.class,
                         Outcome.Reserved::reservation)));
     }
@@ -148,23 +152,24 @@ public final class Reservations {
      * @param code the code shown on a screen; may be empty
      */
     public CompletableFuture<Result<Instant>> reportEmpty(Call call, SeatId seat, String code) {
-        return proofs.of(
+        return proofs.determine(
                         call,
                         code,
-                        state -> Proofs.Target.of(state, seat, call.actor().user(), gateway.now()))
+                        state -> PresenceProofs.Target.of(
+                                state, seat, call.actor().user(), gateway.now()))
                 .thenCompose(result -> result.then(proof -> change(call, new PresenceCommand.ReportEmpty(seat, proof))))
-                .thenApply(result ->
-                        result.map(asked -> Policy.DEFAULT.releasedAt(asked).orElseThrow()));
+                .thenApply(result -> result.map(
+                        reported -> Policy.DEFAULT.releasedAt(reported).orElseThrow()));
     }
 
     /** Starts a break. The user ends it with {@link #checkIn}. */
     public CompletableFuture<Result<Reservation>> stepAway(Call call, ReservationId id) {
-        return change(call, new SeatCommand.StepAway(id));
+        return change(call, new LibraryCommand.StepAway(id));
     }
 
     /** Checks out early, which frees the rest of the reserved time. */
     public CompletableFuture<Result<Reservation>> end(Call call, ReservationId id) {
-        return change(call, new SeatCommand.End(id));
+        return change(call, new LibraryCommand.End(id));
     }
 
     /**
@@ -173,7 +178,7 @@ public final class Reservations {
      * @param code the code shown on a screen; may be empty
      */
     public CompletableFuture<Result<Reservation>> undo(Call call, ReservationId id, String code) {
-        return withProof(call, id, code, proof -> new SeatCommand.Undo(id, proof));
+        return withProof(call, id, code, proof -> new LibraryCommand.Undo(id, proof));
     }
 
     /**
@@ -183,24 +188,24 @@ public final class Reservations {
      */
     public CompletableFuture<Result<Reservation>> reportProblem(
             Call call, ReservationId id, SeatProblem.Kind kind, String code) {
-        return withProof(call, id, code, proof -> new SeatCommand.ReportProblem(id, kind, proof));
+        return withProof(call, id, code, proof -> new LibraryCommand.ReportProblem(id, kind, proof));
     }
 
     private CompletableFuture<Result<Reservation>> withProof(
-            Call call, ReservationId id, String code, Function<Optional<Proof>, SeatCommand> command) {
+            Call call, ReservationId id, String code, Function<Optional<Proof>, LibraryCommand> command) {
         return get(call, id)
-                .thenCompose(found ->
-                        found.then(old -> proofs.of(call, code, state -> Proofs.Target.of(state, old.reservation()))))
+                .thenCompose(found -> found.then(old ->
+                        proofs.determine(call, code, state -> PresenceProofs.Target.of(state, old.reservation()))))
                 .thenCompose(result -> result.then(proof -> change(call, command.apply(proof))));
     }
 
-    private CompletableFuture<Result<Reservation>> change(Call call, SeatCommand command) {
+    private CompletableFuture<Result<Reservation>> change(Call call, LibraryCommand command) {
         return gateway.change(call, command, Reservation.class);
     }
 
     public CompletableFuture<Result<Reservation>> cancel(Call call, ReservationId id) {
         return gateway.propose(
-                call, new SeatCommand.Cancel(id), Outcome.Cancelled.class, Outcome.Cancelled::reservation);
+                call, new LibraryCommand.Cancel(id), Outcome.Cancelled.class, Outcome.Cancelled::reservation);
     }
 
     /** @param end the new end time */
@@ -210,7 +215,7 @@ public final class Reservations {
 
     /** @param end the new end time */
     public CompletableFuture<Result<Reservation>> changeEnd(Call call, ReservationId id, Instant end) {
-        return change(call, new SeatCommand.ChangeEnd(id, end));
+        return change(call, new LibraryCommand.ChangeEnd(id, end));
     }
 
     /**
@@ -221,17 +226,18 @@ public final class Reservations {
      */
     public CompletableFuture<Result<Reservation>> move(
             Call call, ReservationId id, SeatId seat, String code, Optional<Slot> time) {
-        return proofs.of(
+        return proofs.determine(
                         call,
                         code,
                         state -> state.reservation(id)
-                                .flatMap(from -> Proofs.Target.of(state, seat, from.user(), gateway.now())))
-                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Move(id, seat, proof, time))));
+                                .flatMap(from -> PresenceProofs.Target.of(state, seat, from.user(), gateway.now())))
+                .thenCompose(
+                        result -> result.then(proof -> change(call, new LibraryCommand.Move(id, seat, proof, time))));
     }
 
     /** Adds the seat and the user to the reservation that a write returned. */
-    public CompletableFuture<Result<Detail>> detailed(Call call, Result<Reservation> written) {
-        return gateway.readAfter(call, written, Reservations::detail);
+    public CompletableFuture<Result<Detail>> withDetails(Call call, Result<Reservation> written) {
+        return gateway.readAfterWrite(call, written, Reservations::detail);
     }
 
     /** Finds a reservation. Past reservations are read from the disk. */
@@ -239,8 +245,8 @@ public final class Reservations {
         return gateway.read(call, state -> state.reservation(id).map(live -> detail(state, live)))
                 .thenCompose(result -> result.then(live -> live.isPresent()
                         ? CompletableFuture.completedFuture(result)
-                        : past(call.here(result.index()), id)))
-                .thenApply(result -> result.flatMap(found -> permitted(call, found)));
+                        : findPast(call.withLocalRead(result.index()), id)))
+                .thenApply(result -> result.flatMap(found -> requireVisible(call, found)));
     }
 
     /**
@@ -248,13 +254,13 @@ public final class Reservations {
      *
      * @param after only reservations that end later are returned
      */
-    public CompletableFuture<Result<List<Detail>>> ofSeat(Call call, SeatId seat, Instant after, int max) {
+    public CompletableFuture<Result<List<Detail>>> listForSeat(Call call, SeatId seat, Instant after, int max) {
         Instant now = gateway.now();
         Instant from = after.isAfter(now) ? after : now;
         return gateway.readSeat(
                 call,
                 seat,
-                (state, schedule) -> schedule.after(from, Integer.MAX_VALUE).stream()
+                (state, schedule) -> schedule.endingAfter(from, Integer.MAX_VALUE).stream()
                         .filter(each -> each.status().isOpen())
                         .limit(max)
                         .map(each -> detail(state, each))
@@ -267,16 +273,18 @@ public final class Reservations {
      * @param status the status to list; empty for any
      * @param upcomingOnly whether to list only reservations that have not ended yet
      */
-    public CompletableFuture<Result<List<Detail>>> ofUser(Call call, UserId user, String status, boolean upcomingOnly) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
-                .flatMap(valid -> status(status))
-                .then(wanted -> ofUser(call, user, new Wanted(wanted, upcomingOnly), BY_START.reversed()));
+    public CompletableFuture<Result<List<Detail>>> listForUser(
+            Call call, UserId user, String status, boolean upcomingOnly) {
+        return Inputs.check(Inputs.checkActsFor(call, user))
+                .flatMap(valid -> parseStatuses(status))
+                .then(filter -> listForUser(call, user, new Filter(filter, upcomingOnly), BY_START.reversed()));
     }
 
-    /** Returns a user's reservations in the order of {@link AgendaPlace} at {@code now}. */
-    public CompletableFuture<Result<List<Detail>>> agenda(Call call, UserId user, Wanted wanted, Instant now) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(valid -> ofUser(call, user, wanted, Comparator.comparing(each -> AgendaPlace.of(each, now))));
+    /** Returns a user's reservations in the order of {@link AgendaSortKey} at {@code now}. */
+    public CompletableFuture<Result<List<Detail>>> agenda(Call call, UserId user, Filter filter, Instant now) {
+        return Inputs.check(Inputs.checkActsFor(call, user))
+                .then(valid ->
+                        listForUser(call, user, filter, Comparator.comparing(each -> AgendaSortKey.of(each, now))));
     }
 
     /**
@@ -285,27 +293,28 @@ public final class Reservations {
      * @param statuses the statuses to list; empty for any
      * @param upcomingOnly whether to list only reservations that have not ended yet
      */
-    public record Wanted(Set<Reservation.Status> statuses, boolean upcomingOnly) {}
+    public record Filter(Set<Reservation.Status> statuses, boolean upcomingOnly) {}
 
-    private CompletableFuture<Result<List<Detail>>> ofUser(
-            Call call, UserId user, Wanted wanted, Comparator<Reservation> order) {
-        return gateway.read(call, state -> OfUser.of(state, user))
-                .thenCompose(result -> result.then(found -> withPast(user, found.held())
-                        .thenApply(all -> shown(all, wanted, order))
+    private CompletableFuture<Result<List<Detail>>> listForUser(
+            Call call, UserId user, Filter filter, Comparator<Reservation> order) {
+        return gateway.read(call, state -> UserSnapshot.of(state, user))
+                .thenCompose(result -> result.then(found -> withPast(user, found.inMemory())
+                        .thenApply(all -> filterAndSort(all, filter, order))
                         .thenApply(shown -> new Result.Ok<>(found.details(call.actor(), shown), result.index()))));
     }
 
     /**
      * The state needed to list one user's reservations. Seat lookups always succeed, because seats are never removed.
      */
-    private record OfUser(Held held, User user, Timetable seats, Map<ReservationId, List<User>> guests) {
+    private record UserSnapshot(
+            LiveReservations inMemory, User user, Timetable seats, Map<ReservationId, List<User>> guests) {
 
-        static OfUser of(SeatState state, UserId user) {
-            Held held = Held.of(state, user);
+        static UserSnapshot of(LibraryState state, UserId user) {
+            LiveReservations inMemory = LiveReservations.of(state, user);
             // Kept per reservation, or inviting an ID would make its owner's address appear in a past reservation.
             Map<ReservationId, List<User>> guests = new TreeMap<>();
-            held.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
-            return new OfUser(held, state.accounts().orErased(user), state.timetable(), guests);
+            inMemory.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
+            return new UserSnapshot(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);
         }
 
         List<Detail> details(Actor reader, List<Reservation> shown) {
@@ -320,24 +329,25 @@ public final class Reservations {
         }
     }
 
-    private CompletableFuture<Result<Optional<Detail>>> past(Call call, ReservationId id) {
+    private CompletableFuture<Result<Optional<Detail>>> findPast(Call call, ReservationId id) {
         return gateway.runAsync(() -> gateway.machine().past(id))
                 .thenCompose(found -> gateway.read(call, state -> found.map(past -> detail(state, past))));
     }
 
-    private CompletableFuture<List<Reservation>> withPast(UserId user, Held held) {
-        return gateway.runAsync(() -> held.with(gateway.machine().pastOf(user, PAST_SHOWN_MAX)));
+    private CompletableFuture<List<Reservation>> withPast(UserId user, LiveReservations inMemory) {
+        return gateway.runAsync(() -> inMemory.mergeWith(gateway.machine().pastOf(user, PAST_LISTED_MAX)));
     }
 
     /**
      * A user's reservations in the state at one moment.
      *
-     * @param newest the highest reservation number assigned at that moment
+     * @param lastReservationId the highest reservation number assigned at that moment
      */
-    public record Held(List<Reservation> live, int newest) {
+    public record LiveReservations(List<Reservation> live, int lastReservationId) {
 
-        public static Held of(SeatState state, UserId user) {
-            return new Held(state.reservationsOf(user), state.lastIds().reservation());
+        public static LiveReservations of(LibraryState state, UserId user) {
+            return new LiveReservations(
+                    state.reservationsOf(user), state.lastIds().reservation());
         }
 
         /**
@@ -345,33 +355,35 @@ public final class Reservations {
          * later than the state, so its newer versions and newer reservations are ignored. Otherwise a caller could see
          * one change but miss an earlier one.
          */
-        public List<Reservation> with(List<Reservation> past) {
+        public List<Reservation> mergeWith(List<Reservation> past) {
             SortedMap<ReservationId, Reservation> all = new TreeMap<>();
-            past.stream().filter(each -> each.id().value() <= newest).forEach(each -> all.put(each.id(), each));
+            past.stream()
+                    .filter(each -> each.id().value() <= lastReservationId)
+                    .forEach(each -> all.put(each.id(), each));
             live.forEach(each -> all.put(each.id(), each));
             return new ArrayList<>(all.values());
         }
     }
 
-    private List<Reservation> shown(List<Reservation> all, Wanted wanted, Comparator<Reservation> order) {
+    private List<Reservation> filterAndSort(List<Reservation> all, Filter filter, Comparator<Reservation> order) {
         Instant now = gateway.now();
         return all.stream()
-                .filter(each -> wanted.statuses().isEmpty() || wanted.statuses().contains(each.status()))
-                .filter(each -> !wanted.upcomingOnly() || each.slot().end().isAfter(now))
+                .filter(each -> filter.statuses().isEmpty() || filter.statuses().contains(each.status()))
+                .filter(each -> !filter.upcomingOnly() || each.slot().end().isAfter(now))
                 .sorted(order)
                 .toList();
     }
 
     // Adds the seat, user and guests to a reservation. The seat always exists, because seats are never removed.
-    public static Detail detail(SeatState state, Reservation reservation) {
+    public static Detail detail(LibraryState state, Reservation reservation) {
         return new Detail(
                 reservation,
                 state.seat(reservation.seat()).orElseThrow(),
-                state.accounts().orErased(reservation.user()),
+                state.accounts().getOrPlaceholder(reservation.user()),
                 guestsOf(state, reservation));
     }
 
-    private static List<User> guestsOf(SeatState state, Reservation reservation) {
+    private static List<User> guestsOf(LibraryState state, Reservation reservation) {
         List<Guest> guests = reservation.party().distinctGuests();
         return guests.isEmpty()
                 ? List.of()
@@ -380,7 +392,7 @@ public final class Reservations {
                         .toList();
     }
 
-    private static Result<Detail> permitted(Call call, Optional<Detail> found) {
+    private static Result<Detail> requireVisible(Call call, Optional<Detail> found) {
         if (found.isEmpty()) {
             return Result.failed(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected()));
         }
@@ -389,7 +401,7 @@ public final class Reservations {
     }
 
     /** @param text the name of a status; empty for any status */
-    static Result<Set<Reservation.Status>> status(String text) {
+    static Result<Set<Reservation.Status>> parseStatuses(String text) {
         if (text.isEmpty()) {
             return Result.ok(Set.of());
         }
@@ -398,7 +410,7 @@ public final class Reservations {
                 .findFirst()
                 .map(found -> Result.ok(Set.of(found)))
                 .orElseGet(() -> Result.failed(Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE,
+                        Failure.InvalidReason.BAD_VALUE,
                         "status",
                         "status is one of " + Arrays.toString(Reservation.Status.values()))));
     }

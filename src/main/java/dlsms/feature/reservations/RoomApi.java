@@ -1,6 +1,6 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.value.ReservationId;
+import dlsms.core.model.value.ReservationId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -33,9 +33,10 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         var id = new ReservationId(request.getReservationId());
         Replies.send(
                 to,
-                incoming -> rooms.change(incoming.resolving(request), id, request.getPeople(), request.getGuestsList())
-                        .thenCompose(written -> reservations.detailed(incoming.read(), written)),
-                ReservationMessages::of);
+                incoming -> rooms.changeParty(
+                                incoming.callWithInputHash(request), id, request.getPeople(), request.getGuestsList())
+                        .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
+                ReservationProtos::of);
     }
 
     @Override
@@ -47,7 +48,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
                         request.getUser(),
                         guest -> rooms.invitations(incoming.read(), guest)
                                 .thenApply(found -> found.map(all -> all.stream()
-                                        .map(each -> ReservationMessages.forGuest(each, guest))
+                                        .map(each -> ReservationProtos.forGuest(each, guest))
                                         .toList()))),
                 all -> ListInvitationsResponse.newBuilder()
                         .addAllReservations(all)
@@ -59,12 +60,12 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         var id = new ReservationId(request.getReservationId());
         Replies.send(
                 to,
-                incoming -> Convert.given(request.hasAccept(), "accept")
+                incoming -> Convert.requireSet(request.hasAccept(), "accept")
                         .then(valid -> accounts.resolve(incoming.read(), request.getUser()))
-                        .thenCompose(result -> result.then(guest -> rooms.answer(
+                        .thenCompose(result -> result.then(guest -> rooms.answerInvitation(
                                         incoming.call(""), id, guest, request.getAccept(), request.getWholeSeries())
-                                .thenCompose(written -> reservations.detailed(incoming.read(), written))
-                                .thenApply(found -> found.map(detail -> ReservationMessages.forGuest(detail, guest))))),
+                                .thenCompose(written -> reservations.withDetails(incoming.read(), written))
+                                .thenApply(found -> found.map(detail -> ReservationProtos.forGuest(detail, guest))))),
                 answer -> answer);
     }
 
@@ -75,7 +76,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
                 incoming -> rooms.approvals(incoming.read(), request.getBranch()),
                 all -> ListApprovalsResponse.newBuilder()
                         .addAllReservations(
-                                all.stream().map(ReservationMessages::of).toList())
+                                all.stream().map(ReservationProtos::of).toList())
                         .build());
     }
 
@@ -84,13 +85,13 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         var id = new ReservationId(request.getReservationId());
         Replies.send(
                 to,
-                incoming -> Convert.given(request.hasApprove(), "approve")
-                        .then(valid -> rooms.decide(
-                                incoming.call("").because(request.getReason()),
+                incoming -> Convert.requireSet(request.hasApprove(), "approve")
+                        .then(valid -> rooms.decideApproval(
+                                incoming.call("").withReason(request.getReason()),
                                 id,
                                 request.getApprove(),
                                 request.getWholeSeries()))
-                        .thenCompose(written -> reservations.detailed(incoming.read(), written)),
-                ReservationMessages::of);
+                        .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
+                ReservationProtos::of);
     }
 }

@@ -1,15 +1,15 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.CalendarChanges;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.integration.language.Language;
@@ -33,8 +33,8 @@ import java.util.concurrent.CompletableFuture;
 public final class RoomCalendars {
 
     private static final String SUFFIX = ".ics";
-    private static final int ROOM_CALENDAR_RESERVATIONS_MAX = 2_000;
-    private static final Duration PAST = Duration.ofDays(1);
+    private static final int RESERVATIONS_MAX = 2_000;
+    private static final Duration PAST_WINDOW = Duration.ofDays(1);
 
     private final Gateway gateway;
     private final DeviceKeys keys;
@@ -61,7 +61,7 @@ public final class RoomCalendars {
                         .then(feed -> gateway.runAsync(() -> Result.ok(feed.file()))));
     }
 
-    private Optional<Feed> find(SeatState state, String key, Language texts) {
+    private Optional<Feed> find(LibraryState state, String key, Language texts) {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.CALENDAR, state::user, now)
                 .or(() -> keys.readRoom(key, DeviceKeys.Kind.CALENDAR_WITH_NAMES, state::user, now))
@@ -69,35 +69,41 @@ public final class RoomCalendars {
                         state.schedule(device.room()).map(room -> feed(state, room, device.kind(), texts, now)));
     }
 
-    private Feed feed(SeatState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
+    private Feed feed(LibraryState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
         boolean hasNames = kind == DeviceKeys.Kind.CALENDAR_WITH_NAMES;
         CalendarChanges changes = gateway.machine().calendarChanges();
-        List<Entry> entries = room.after(now.minus(PAST), ROOM_CALENDAR_RESERVATIONS_MAX).stream()
+        List<Entry> entries = room.endingAfter(now.minus(PAST_WINDOW), RESERVATIONS_MAX).stream()
                 .map(each -> hasNames
-                        ? new Entry(each, host(state, each), changes.withHost(each))
-                        : new Entry(each, Optional.empty(), changes.of(each)))
+                        ? new Entry(each, host(state, each), changes.changedAtWithHost(each))
+                        : new Entry(each, Optional.empty(), changes.changedAt(each)))
                 .toList();
         var branch = new Scope(room.seat().branch(), "");
-        PlaceDetails place = state.places().details().get(branch).orElse(PlaceDetails.none(0, branch));
-        String label = say(
+        PlaceDetails place = state.places().details().get(branch).orElse(PlaceDetails.empty(0, branch));
+        String label = format(
                 texts,
                 room.seat().isRoom() ? "seat_room" : "seat",
-                Map.of("seat", room.seat().shown()));
-        String name = label + " · " + place.shown(texts.tag());
+                Map.of("seat", room.seat().displayName()));
+        String name = label + " · " + place.displayName(texts.tag());
         return new Feed(
-                CalendarIds.in(state).installation(), room.seat(), name, changes.of(room.seat()), entries, texts, now);
+                CalendarIds.from(state).installation(),
+                room.seat(),
+                name,
+                changes.changedAt(room.seat()),
+                entries,
+                texts,
+                now);
     }
 
     /** Returns the host's name until the reservation is over, so that no feed outlasts the retention of names. */
-    private static Optional<String> host(SeatState state, Reservation reservation) {
+    private static Optional<String> host(LibraryState state, Reservation reservation) {
         return state.user(reservation.user())
                 .filter(user -> reservation.status().isOpen() && !user.isErased())
                 .map(User::name)
                 .filter(name -> !name.isBlank());
     }
 
-    private static String say(Language texts, String key, Map<String, String> values) {
-        return texts.say("email", key, values).orElseThrow();
+    private static String format(Language texts, String key, Map<String, String> values) {
+        return texts.format("email", key, values).orElseThrow();
     }
 
     /** The content of a calendar, copied from the state so that another thread can write the file. */
@@ -105,40 +111,45 @@ public final class RoomCalendars {
             String installation,
             Seat room,
             String name,
-            Instant renamed,
+            Instant renamedAt,
             List<Entry> entries,
             Language texts,
             Instant now) {
 
         byte[] file() {
             List<CalendarFile.Event> events = new ArrayList<>();
-            entries.forEach(entry -> events.add(reserved(entry)));
-            room.details().lent().forEach(slot -> events.add(blocked("room-reserved", slot)));
-            room.details().closings().forEach(closure -> events.add(blocked("room-closed", closure.slot())));
+            entries.forEach(entry -> events.add(reservationEvent(entry)));
+            room.details().lent().forEach(slot -> events.add(blockedEvent("room-reserved", slot)));
+            room.details().closings().forEach(closure -> events.add(blockedEvent("room-closed", closure.slot())));
             if (room.maintenance() || room.details().retired()) {
                 Instant today = now.truncatedTo(ChronoUnit.DAYS);
-                events.add(blocked("room-closed", new Slot(today, today.plus(Policy.DEFAULT.aheadMax()))));
+                events.add(blockedEvent("room-closed", new Slot(today, today.plus(Policy.DEFAULT.aheadMax()))));
             }
-            events.removeIf(event -> event.end().isBefore(now.minus(PAST)));
+            events.removeIf(event -> event.end().isBefore(now.minus(PAST_WINDOW)));
             events.sort(Comparator.comparing(CalendarFile.Event::start));
             return CalendarFile.write(name, now, events);
         }
 
-        private CalendarFile.Event reserved(Entry entry) {
+        private CalendarFile.Event reservationEvent(Entry entry) {
             Reservation reservation = entry.reservation();
-            String title = entry.host().orElseGet(() -> say(texts, "room-reserved", Map.of()));
+            String title = entry.host().orElseGet(() -> format(texts, "room-reserved", Map.of()));
             return event(
                     reservation.number() + "/" + reservation.created(),
                     CalendarFile.revision(reservation.created(), entry.modified()),
                     entry.modified(),
                     reservation.slot(),
-                    reservation.isPending() ? say(texts, "tentative", Map.of("title", title)) : title,
+                    reservation.isPending() ? format(texts, "tentative", Map.of("title", title)) : title,
                     reservation.isPending());
         }
 
-        private CalendarFile.Event blocked(String text, Slot slot) {
+        private CalendarFile.Event blockedEvent(String text, Slot slot) {
             return event(
-                    text + "/" + slot.start() + "/" + slot.end(), 0, renamed, slot, say(texts, text, Map.of()), false);
+                    text + "/" + slot.start() + "/" + slot.end(),
+                    0,
+                    renamedAt,
+                    slot,
+                    format(texts, text, Map.of()),
+                    false);
         }
 
         /** The UID differs from the one in the host's calendar, so that an app with both feeds doesn't merge them. */
@@ -151,7 +162,7 @@ public final class RoomCalendars {
                     revision,
                     slot.start(),
                     slot.end(),
-                    texts.directed(title),
+                    texts.withDirectionMark(title),
                     name,
                     isTentative,
                     "",

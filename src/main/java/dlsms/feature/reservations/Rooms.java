@@ -1,22 +1,22 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -39,10 +39,10 @@ public final class Rooms {
     private static final Logger LOG = LoggerFactory.getLogger(Rooms.class);
 
     /** The name of the limit that is reported to a user who has named too many guests without an account. */
-    static final String UNKNOWN_GUESTS_MAX = "unknownGuestsMax";
+    static final String UNKNOWN_GUESTS_LIMIT_NAME = "unknownGuestsMax";
 
-    private static final int UNKNOWN_AT_ONCE = 20;
-    private static final Duration UNKNOWN_EACH = Duration.ofSeconds(30);
+    private static final int BURST_UNKNOWN_GUESTS_MAX = 20;
+    private static final Duration UNKNOWN_GUEST_REFILL_INTERVAL = Duration.ofSeconds(30);
     private static final int ACCOUNTS_MAX = 100_000;
     private static final int PEOPLE_MAX = 1_000;
     private static final int INVITATIONS_SHOWN_MAX = 100;
@@ -52,7 +52,7 @@ public final class Rooms {
 
     // Limits attempts with unknown guests, so that users cannot probe who has an account.
     private final RateLimiter<UserId> unknownGuests =
-            new RateLimiter<>(System::nanoTime, UNKNOWN_AT_ONCE, UNKNOWN_EACH, ACCOUNTS_MAX);
+            new RateLimiter<>(System::nanoTime, BURST_UNKNOWN_GUESTS_MAX, UNKNOWN_GUEST_REFILL_INTERVAL, ACCOUNTS_MAX);
 
     private final InvitationLimit invitations;
 
@@ -62,7 +62,7 @@ public final class Rooms {
     }
 
     /** A guest, and the student ID or address that the host entered. */
-    private record Named(String typed, Guest guest) {}
+    private record ResolvedGuest(String identifier, Guest guest) {}
 
     /**
      * What the host has entered for a new reservation.
@@ -70,58 +70,61 @@ public final class Rooms {
      * @param people the size of the party; 0 to count the host and the guests
      * @param guests the guests' student IDs or email addresses
      */
-    record Form(int people, List<String> guests, String roomAnswer) {
+    record PartyInput(int people, List<String> guests, String roomAnswer) {
 
-        Form {
+        PartyInput {
             roomAnswer = roomAnswer.strip();
         }
 
-        PartyWish with(List<Guest> found) {
-            return new PartyWish(people, found, roomAnswer);
+        PartyRequest with(List<Guest> found) {
+            return new PartyRequest(people, found, roomAnswer);
         }
     }
 
     /** The party for a dry run, and its guests as the host entered them. */
-    record Trial(PartyWish party, List<String> entered) {}
+    record DryRunParty(PartyRequest party, List<String> entered) {}
 
     /**
      * Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often.
      *
-     * @param show turns the outcome of an earlier attempt into the result; see {@link Gateway#orFirstOutcome}
+     * @param toResult turns the outcome of an earlier attempt into the result; see {@link Gateway#orFirstOutcome}
      */
     <T> CompletableFuture<Result<T>> invite(
             Call call,
             UserId host,
-            Form form,
-            Function<PartyWish, CompletableFuture<Result<T>>> write,
-            Function<Result<Outcome>, CompletableFuture<Result<T>>> show) {
-        CompletableFuture<Result<T>> attempt = guests(call, host, form)
+            PartyInput form,
+            Function<PartyRequest, CompletableFuture<Result<T>>> write,
+            Function<Result<Outcome>, CompletableFuture<Result<T>>> toResult) {
+        CompletableFuture<Result<T>> attempt = resolveGuests(call, host, form)
                 .thenCompose(result -> result.map(found -> entries(found, Party.NONE))
-                        .then(guests -> invitations.limit(call, host, guests, () -> write.apply(form.with(guests)))))
+                        .then(guests ->
+                                invitations.runLimited(call, host, guests, () -> write.apply(form.with(guests)))))
                 .whenComplete((result, error) -> {
                     if (!form.roomAnswer().isEmpty() && result instanceof Result.Ok<T>) {
                         LOG.info("event=room-question-answered");
                     }
                 });
-        return gateway.orFirstOutcome(call, attempt, show);
+        return gateway.orFirstOutcome(call, attempt, toResult);
     }
 
     /**
      * Finds the party for a dry run. Its result must not reveal at any level that an ID and an address belong to one
      * person, so other accounts stand in for all guests.
      */
-    CompletableFuture<Result<Trial>> trial(Call call, UserId host, Form form) {
-        return guests(call, host, form)
+    CompletableFuture<Result<DryRunParty>> dryRunParty(Call call, UserId host, PartyInput form) {
+        return resolveGuests(call, host, form)
                 .thenCompose(result -> result.then(all -> all.isEmpty()
-                        ? CompletableFuture.completedFuture(Result.ok(new Trial(form.with(List.of()), List.of())))
+                        ? CompletableFuture.completedFuture(Result.ok(new DryRunParty(form.with(List.of()), List.of())))
                         : gateway.read(
-                                call.here(result.index()),
-                                state -> new Trial(
-                                        form.with(standIns(state, host, all.size())),
-                                        all.stream().map(Named::typed).toList()))));
+                                call.withLocalRead(result.index()),
+                                state -> new DryRunParty(
+                                        form.with(placeholderGuests(state, host, all.size())),
+                                        all.stream()
+                                                .map(ResolvedGuest::identifier)
+                                                .toList()))));
     }
 
-    private static List<Guest> standIns(SeatState state, UserId host, int count) {
+    private static List<Guest> placeholderGuests(LibraryState state, UserId host, int count) {
         return state.users().stream()
                 .filter(user -> !user.id().equals(host))
                 .limit(count)
@@ -130,19 +133,19 @@ public final class Rooms {
     }
 
     /** Returns the entries of the new guest list. Below level 3 a user has only one, which keeps its identifier. */
-    private List<Guest> entries(List<Named> found, Party before) {
-        List<Guest> guests = found.stream().map(Named::guest).toList();
+    private List<Guest> entries(List<ResolvedGuest> found, Party before) {
+        List<Guest> guests = found.stream().map(ResolvedGuest::guest).toList();
         return gateway.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                 ? guests
                 : distinct(guests, Guest::user).stream()
-                        .map(guest -> before.guest(guest.user()).orElse(guest).unanswered())
+                        .map(guest -> before.guest(guest.user()).orElse(guest).withoutAnswer())
                         .toList();
     }
 
     private static <T, K> List<T> distinct(List<T> all, Function<T, K> key) {
-        var once = new LinkedHashMap<K, T>();
-        all.forEach(each -> once.putIfAbsent(key.apply(each), each));
-        return List.copyOf(once.values());
+        var byKey = new LinkedHashMap<K, T>();
+        all.forEach(each -> byKey.putIfAbsent(key.apply(each), each));
+        return List.copyOf(byKey.values());
     }
 
     /** Returns what the host sees, and can enter again, in place of an ID or address that has changed. */
@@ -150,74 +153,79 @@ public final class Rooms {
         return "#" + (party.guests().indexOf(guest) + 1);
     }
 
-    private static Optional<Failure> validate(int people, List<String> typed) {
+    private static Optional<Failure> validate(int people, List<String> input) {
         if (people < 0 || people > PEOPLE_MAX) {
-            return Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "people", "people is 1 to " + PEOPLE_MAX));
+            return Optional.of(
+                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "people", "people is 1 to " + PEOPLE_MAX));
         }
-        if (typed.size() > PartyWish.GUESTS_MAX) {
-            return Optional.of(new Failure.Rejected(Refusal.limitReached("guestsMax", PartyWish.GUESTS_MAX)));
+        if (input.size() > PartyRequest.GUESTS_MAX) {
+            return Optional.of(new Failure.Rejected(Refusal.limitReached("guestsMax", PartyRequest.GUESTS_MAX)));
         }
-        return typed.stream()
+        return input.stream()
                 .flatMap(each -> Inputs.text(TextRule.GUEST, each).stream())
                 .findFirst();
     }
 
-    private CompletableFuture<Result<List<Named>>> guests(Call call, UserId host, Form form) {
+    private CompletableFuture<Result<List<ResolvedGuest>>> resolveGuests(Call call, UserId host, PartyInput form) {
         return Inputs.check(
                         Inputs.text(TextRule.ROOM_ANSWER, form.roomAnswer()),
-                        form.roomAnswer().isEmpty() ? Optional.empty() : gateway.tooNew(Behaviour.ROOM_QUESTIONS))
-                .then(valid -> guests(call, host, form.people(), form.guests(), Party.NONE));
+                        form.roomAnswer().isEmpty() ? Optional.empty() : gateway.checkLevel(Behaviour.ROOM_QUESTIONS))
+                .then(valid -> resolveGuests(call, host, form.people(), form.guests(), Party.NONE));
     }
 
-    private CompletableFuture<Result<List<Named>>> guests(
+    private CompletableFuture<Result<List<ResolvedGuest>>> resolveGuests(
             Call call, UserId host, int people, List<String> named, Party before) {
-        List<String> typed = named.stream()
+        List<String> input = named.stream()
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
                 .distinct()
                 .toList();
-        return Inputs.check(validate(people, typed))
-                .then(valid -> typed.isEmpty()
+        return Inputs.check(validate(people, input))
+                .then(valid -> input.isEmpty()
                         ? CompletableFuture.completedFuture(Result.ok(List.of()))
-                        : find(call, host, typed, before));
+                        : find(call, host, input, before));
     }
 
-    private CompletableFuture<Result<List<Named>>> find(Call call, UserId host, List<String> typed, Party before) {
+    private CompletableFuture<Result<List<ResolvedGuest>>> find(
+            Call call, UserId host, List<String> input, Party before) {
         long waitMillis = unknownGuests.waitMillis(call.actor().user());
         if (waitMillis > 0) {
-            return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(UNKNOWN_GUESTS_MAX, waitMillis)));
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.Busy(UNKNOWN_GUESTS_LIMIT_NAME, waitMillis)));
         }
-        return gateway.read(call, state -> Result.each(typed, each -> guest(call, state, host, each, before)))
-                .thenApply(result -> result.flatMap(found -> found).map(all -> distinct(all, Named::guest)));
+        return gateway.read(call, state -> Result.mapAll(input, each -> resolveGuest(call, state, host, each, before)))
+                .thenApply(result -> result.flatMap(found -> found).map(all -> distinct(all, ResolvedGuest::guest)));
     }
 
-    private Result<Named> guest(Call call, SeatState state, UserId host, String typed, Party before) {
-        Optional<Guest> guest = byPlaceholder(state, before, typed).or(() -> byIdentifier(state, host, typed));
+    private Result<ResolvedGuest> resolveGuest(Call call, LibraryState state, UserId host, String input, Party before) {
+        Optional<Guest> guest = byPlaceholder(state, before, input).or(() -> byIdentifier(state, host, input));
         if (guest.isEmpty()) {
-            unknownGuests.spend(call.actor().user());
+            unknownGuests.consume(call.actor().user());
         }
-        return guest.map(found -> Result.ok(new Named(typed, found)))
-                .orElseGet(() -> Result.failed(new Failure.Rejected(Refusal.GUEST_UNKNOWN.rejected("guest", typed))));
+        return guest.map(found -> Result.ok(new ResolvedGuest(input, found)))
+                .orElseGet(() -> Result.failed(new Failure.Rejected(Refusal.GUEST_UNKNOWN.rejected("guest", input))));
     }
 
-    private static Optional<Guest> byPlaceholder(SeatState state, Party party, String typed) {
+    private static Optional<Guest> byPlaceholder(LibraryState state, Party party, String input) {
         return party.guests().stream()
-                .filter(guest -> placeholder(party, guest).equals(typed))
-                .filter(guest -> guest.identifier(state.accounts().orErased(guest.user()))
+                .filter(guest -> placeholder(party, guest).equals(input))
+                .filter(guest -> guest.identifier(state.accounts().getOrPlaceholder(guest.user()))
                         .isEmpty())
-                .map(Guest::unanswered)
+                .map(Guest::withoutAnswer)
                 .findFirst();
     }
 
-    private static Optional<Guest> byIdentifier(SeatState state, UserId host, String typed) {
-        Optional<User> byId = state.userByStudentId(typed);
-        return byId.or(() -> state.userWith(ProfileField.EMAIL, typed))
+    private static Optional<Guest> byIdentifier(LibraryState state, UserId host, String input) {
+        Optional<User> byId = state.userByStudentId(input);
+        return byId.or(() -> state.userByField(ProfileField.EMAIL, input))
                 .filter(user -> !user.id().equals(host) && !user.isErased())
-                .filter(user -> !OwnIds.isProgram(user.studentId()) && !OwnIds.isScreen(user.studentId()))
+                .filter(user ->
+                        !MachineAccountIds.isProgram(user.studentId()) && !MachineAccountIds.isScreen(user.studentId()))
                 .map(user -> Guest.invited(user, byId.isEmpty()));
     }
 
-    public CompletableFuture<Result<Reservation>> change(Call call, ReservationId id, int people, List<String> named) {
+    public CompletableFuture<Result<Reservation>> changeParty(
+            Call call, ReservationId id, int people, List<String> named) {
         return gateway.orFirstOutcome(
                 call,
                 resolveAndChange(call, id, people, named),
@@ -232,15 +240,16 @@ public final class Rooms {
                     UserId host =
                             room.map(Reservation::user).orElse(call.actor().user());
                     Party before = room.map(Reservation::party).orElse(Party.NONE);
-                    return Inputs.check(Inputs.mayAskFor(call, host))
-                            .then(valid -> guests(call, host, people, named, before))
+                    return Inputs.check(Inputs.checkActsFor(call, host))
+                            .then(valid -> resolveGuests(call, host, people, named, before))
                             .thenCompose(result -> result.then(found -> {
                                 List<Guest> guests = entries(found, before);
                                 List<Guest> added = guests.stream()
                                         .filter(guest -> before.entry(guest).isEmpty())
                                         .toList();
-                                var command = new PartyCommand.ChangeParty(id, withDeclines(people, guests, before));
-                                return invitations.limit(
+                                var command =
+                                        new PartyCommand.ChangeParty(id, keepDeclinedGuests(people, guests, before));
+                                return invitations.runLimited(
                                         call, host, added, () -> gateway.change(call, command, Reservation.class));
                             }));
                 }));
@@ -250,24 +259,24 @@ public final class Rooms {
      * Keeps the guests who have declined, so that they don't count towards the number of people and can't be invited
      * again. Those whom the host leaves out are dropped only if the list is full.
      */
-    private static PartyWish withDeclines(int people, List<Guest> named, Party before) {
+    private static PartyRequest keepDeclinedGuests(int people, List<Guest> named, Party before) {
         var all = new LinkedHashMap<Guest, Guest>();
-        named.forEach(guest -> all.put(guest.unanswered(), guest));
+        named.forEach(guest -> all.put(guest.withoutAnswer(), guest));
         before.guests().stream()
                 .filter(guest -> guest.hasDeclined()
-                        && (all.containsKey(guest.unanswered()) || all.size() < PartyWish.GUESTS_MAX))
-                .forEach(guest -> all.put(guest.unanswered(), guest));
-        return new PartyWish(people, List.copyOf(all.values()));
+                        && (all.containsKey(guest.withoutAnswer()) || all.size() < PartyRequest.GUESTS_MAX))
+                .forEach(guest -> all.put(guest.withoutAnswer(), guest));
+        return new PartyRequest(people, List.copyOf(all.values()));
     }
 
     /** Returns the open reservations to which a user is invited, ordered by start. */
     public CompletableFuture<Result<List<Reservations.Detail>>> invitations(Call call, UserId guest) {
-        return Inputs.check(Inputs.mayAskFor(call, guest))
+        return Inputs.check(Inputs.checkActsFor(call, guest))
                 .then(valid -> gateway.read(call, state -> invitations(state, call.actor(), guest)));
     }
 
     /** Returns the guest's earliest invitations that the actor may see. */
-    public static List<Reservations.Detail> invitations(SeatState state, Actor actor, UserId guest) {
+    public static List<Reservations.Detail> invitations(LibraryState state, Actor actor, UserId guest) {
         return state.parties().invitationsOf(guest).stream()
                 .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
                 .map(each -> Reservations.detail(state, each))
@@ -276,7 +285,7 @@ public final class Rooms {
                 .toList();
     }
 
-    public CompletableFuture<Result<Reservation>> answer(
+    public CompletableFuture<Result<Reservation>> answerInvitation(
             Call call, ReservationId id, UserId guest, boolean accepts, boolean wholeSeries) {
         return gateway.change(
                 call, new PartyCommand.AnswerInvitation(id, guest, accepts, wholeSeries), Reservation.class);
@@ -295,7 +304,7 @@ public final class Rooms {
                         .toList());
     }
 
-    public CompletableFuture<Result<Reservation>> decide(
+    public CompletableFuture<Result<Reservation>> decideApproval(
             Call call, ReservationId id, boolean approves, boolean wholeSeries) {
         return gateway.change(call, new PartyCommand.DecideApproval(id, approves, wholeSeries), Reservation.class);
     }

@@ -1,19 +1,19 @@
 package dlsms.feature.reservations;
 
+import dlsms.core.model.Actor;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.SlotRules;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Presence;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.service.Attempt;
 import dlsms.service.Call;
+import dlsms.service.DryRun;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -35,11 +35,11 @@ import java.util.stream.Stream;
  */
 public final class SeatActions {
 
-    public static final Duration STAY = Duration.ofHours(1);
-    public static final Duration EXTENSION = Duration.ofMinutes(30);
+    public static final Duration DEFAULT_STAY = Duration.ofHours(1);
+    public static final Duration DEFAULT_EXTENSION = Duration.ofMinutes(30);
 
     /** The step by which a stay is shortened until it fits. Also the shortest stay that is tried. */
-    private static final Duration STEP = Duration.ofMinutes(15);
+    private static final Duration SHORTENING_STEP = Duration.ofMinutes(15);
 
     private final Gateway gateway;
 
@@ -62,22 +62,22 @@ public final class SeatActions {
     }
 
     /**
-     * @param refused why the action is refused; empty if it is allowed
+     * @param refusal why the action is refused; empty if it is allowed
      * @param until the reservation's end after the action; empty if the end does not change
      */
-    public record Possible(Action action, Optional<Problem> refused, Optional<Instant> until) {}
+    public record ActionStatus(Action action, Optional<Problem> refusal, Optional<Instant> until) {}
 
     /** @param reservation the user's current or next reservation of the seat, if any */
-    public record Actions(Optional<Reservation> reservation, List<Possible> all) {}
+    public record Actions(Optional<Reservation> reservation, List<ActionStatus> all) {}
 
-    public CompletableFuture<Result<Actions>> at(Call call, UserId user, SeatId seat) {
+    public CompletableFuture<Result<Actions>> listAt(Call call, UserId user, SeatId seat) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.mayAskFor(call, user))
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .then(valid -> gateway.read(call, state -> evaluate(state, call, user, seat, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
-    private Result<Actions> evaluate(SeatState state, Call call, UserId id, SeatId seat, Instant now) {
+    private Result<Actions> evaluate(LibraryState state, Call call, UserId id, SeatId seat, Instant now) {
         Optional<User> user = state.user(id);
         if (user.isEmpty() || state.seat(seat).isEmpty()) {
             Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
@@ -88,71 +88,78 @@ public final class SeatActions {
                 .map(allowed -> actions(state, call, user.get(), seat, now));
     }
 
-    private Actions actions(SeatState state, Call call, User user, SeatId seat, Instant now) {
+    private Actions actions(LibraryState state, Call call, User user, SeatId seat, Instant now) {
         UserId id = user.id();
         Optional<Reservation> own = state.schedule(seat).stream()
-                .flatMap(schedule -> schedule.after(now, Integer.MAX_VALUE).stream())
+                .flatMap(schedule -> schedule.endingAfter(now, Integer.MAX_VALUE).stream())
                 .filter(each -> each.user().equals(id) && each.status().isOpen())
                 .findFirst();
         // Evaluate with the user's rights, because staff who ask on a user's behalf want to know what that user can do.
         Actor actor = Actor.of(user);
-        Proofs.Target target = Proofs.Target.of(state, seat, id, now).orElseThrow();
-        Optional<Proof> proof = target.byAddress(call.from());
-        Map<Action, List<? extends SeatCommand>> attempts =
-                own.map(each -> attempts(state, each, proof)).orElseGet(LinkedHashMap::new);
+        PresenceProofs.Target target =
+                PresenceProofs.Target.of(state, seat, id, now).orElseThrow();
+        Optional<Proof> proof = target.proofByAddress(call.address());
+        Map<Action, List<? extends LibraryCommand>> commandsByAction =
+                own.map(each -> candidateCommands(state, each, proof)).orElseGet(LinkedHashMap::new);
         if (own.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
-            attempts.put(
+            commandsByAction.put(
                     Action.SIT_DOWN,
-                    ends(state, seat, id, now, STAY)
-                            .map(end -> new SeatCommand.SitDown(id, seat, end, proof))
+                    candidateEnds(state, seat, id, now, DEFAULT_STAY)
+                            .map(end -> new LibraryCommand.SitDown(id, seat, end, proof))
                             .toList());
-            if (Presence.of(target.rules()) != Presence.NONE) {
-                attempts.put(Action.REPORT_EMPTY, List.of(new PresenceCommand.ReportEmpty(seat, proof)));
+            if (PresenceRequirement.of(target.rules()) != PresenceRequirement.NONE) {
+                commandsByAction.put(Action.REPORT_EMPTY, List.of(new PresenceCommand.ReportEmpty(seat, proof)));
             }
         }
-        List<Possible> all = new ArrayList<>();
-        attempts.forEach((action, commands) -> {
-            Attempt attempt = Attempt.firstPossible(gateway, state, actor, now, commands);
-            all.add(new Possible(
+        List<ActionStatus> all = new ArrayList<>();
+        commandsByAction.forEach((action, commands) -> {
+            DryRun attempt = DryRun.firstAccepted(gateway, state, actor, now, commands);
+            all.add(new ActionStatus(
                     action,
-                    attempt.refused().map(Problem::of),
-                    attempt.lacksAtMostProof() ? end(attempt.command()) : Optional.empty()));
+                    attempt.refusal().map(Problem::of),
+                    attempt.isAcceptedWithPresence() ? end(attempt.command()) : Optional.empty()));
         });
         return new Actions(own, all);
     }
 
-    private static Optional<Instant> end(SeatCommand command) {
-        if (command instanceof SeatCommand.SitDown sit) {
+    private static Optional<Instant> end(LibraryCommand command) {
+        if (command instanceof LibraryCommand.SitDown sit) {
             return Optional.of(sit.end());
         }
-        return command instanceof SeatCommand.ChangeEnd change ? Optional.of(change.end()) : Optional.empty();
+        return command instanceof LibraryCommand.ChangeEnd change ? Optional.of(change.end()) : Optional.empty();
     }
 
     /** Returns the end times to try for a stay of up to {@code longest}, in order of preference. */
-    public static Stream<Instant> ends(SeatState state, SeatId seat, UserId user, Instant after, Duration longest) {
-        List<Instant> usual = Stream.iterate(longest, Duration::isPositive, length -> length.minus(STEP))
+    public static Stream<Instant> candidateEnds(
+            LibraryState state, SeatId seat, UserId user, Instant after, Duration longest) {
+        List<Instant> candidates = Stream.iterate(
+                        longest, Duration::isPositive, length -> length.minus(SHORTENING_STEP))
                 .map(after::plus)
                 .toList();
-        return state.seat(seat).map(found -> SlotRules.ends(state, found, user, after, usual)).orElse(usual).stream();
+        return state
+                .seat(seat)
+                .map(found -> SlotRules.candidateEnds(state, found, user, after, candidates))
+                .orElse(candidates)
+                .stream();
     }
 
-    private static Map<Action, List<? extends SeatCommand>> attempts(
-            SeatState state, Reservation reservation, Optional<Proof> proof) {
-        Map<Action, List<? extends SeatCommand>> attempts = new LinkedHashMap<>();
-        attempts.put(Action.CHECK_IN, List.of(new SeatCommand.CheckIn(reservation.id(), proof)));
-        attempts.put(Action.STEP_AWAY, List.of(new SeatCommand.StepAway(reservation.id())));
-        attempts.put(
+    private static Map<Action, List<? extends LibraryCommand>> candidateCommands(
+            LibraryState state, Reservation reservation, Optional<Proof> proof) {
+        Map<Action, List<? extends LibraryCommand>> commandsByAction = new LinkedHashMap<>();
+        commandsByAction.put(Action.CHECK_IN, List.of(new LibraryCommand.CheckIn(reservation.id(), proof)));
+        commandsByAction.put(Action.STEP_AWAY, List.of(new LibraryCommand.StepAway(reservation.id())));
+        commandsByAction.put(
                 Action.EXTEND,
-                ends(
+                candidateEnds(
                                 state,
                                 reservation.seat(),
                                 reservation.user(),
                                 reservation.slot().end(),
-                                EXTENSION)
-                        .map(end -> new SeatCommand.ChangeEnd(reservation.id(), end))
+                                DEFAULT_EXTENSION)
+                        .map(end -> new LibraryCommand.ChangeEnd(reservation.id(), end))
                         .toList());
-        attempts.put(Action.END, List.of(new SeatCommand.End(reservation.id())));
-        attempts.put(Action.CANCEL, List.of(new SeatCommand.Cancel(reservation.id())));
-        return attempts;
+        commandsByAction.put(Action.END, List.of(new LibraryCommand.End(reservation.id())));
+        commandsByAction.put(Action.CANCEL, List.of(new LibraryCommand.Cancel(reservation.id())));
+        return commandsByAction;
     }
 }

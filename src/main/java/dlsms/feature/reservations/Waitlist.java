@@ -1,18 +1,18 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -33,7 +33,7 @@ public final class Waitlist {
             .reversed();
 
     /** The highest queue position that is counted. */
-    private static final int PLACE_MAX = 1_000;
+    private static final int POSITION_MAX = 1_000;
 
     private final Gateway gateway;
 
@@ -49,39 +49,40 @@ public final class Waitlist {
      * @param endTime until when the seat is wanted; empty if it only needs to be free at the desired time
      * @param area an area of the branch; empty for any
      */
-    public record Wish(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area) {
+    public record JoinRequest(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area) {
 
-        public Wish(Optional<SeatId> seat, String branch, String desiredTime) {
+        public JoinRequest(Optional<SeatId> seat, String branch, String desiredTime) {
             this(seat, branch, desiredTime, "", "");
         }
     }
 
     /** The waiting user who was notified of a free seat. */
-    public record Told(UserId user, String studentId, String message) {}
+    public record NotifiedUser(UserId user, String studentId, String message) {}
 
-    public CompletableFuture<Result<WaitlistEntry>> join(Call call, UserId user, Wish wish) {
+    public CompletableFuture<Result<WaitlistEntry>> join(Call call, UserId user, JoinRequest request) {
         return Inputs.check(
-                        Inputs.mayAskFor(call, user),
-                        Inputs.text(TextRule.BRANCH, wish.branch()),
-                        Inputs.text(TextRule.AREA, wish.area()),
-                        seatOrBranch(wish))
-                .flatMap(valid -> command(user, wish))
+                        Inputs.checkActsFor(call, user),
+                        Inputs.text(TextRule.BRANCH, request.branch()),
+                        Inputs.text(TextRule.AREA, request.area()),
+                        requireSeatOrBranch(request))
+                .flatMap(valid -> command(user, request))
                 .then(command ->
                         gateway.propose(call, command, Outcome.WaitlistJoined.class, Outcome.WaitlistJoined::entry));
     }
 
     /** Checks that the branch exists and the time has not passed. The original system's API skips this check. */
-    public CompletableFuture<Result<Inputs.Success>> possible(Call call, Wish wish) {
+    public CompletableFuture<Result<Inputs.Success>> validate(Call call, JoinRequest request) {
         return gateway.read(
-                        call, state -> wish.branch().isEmpty() || state.places().hasBranch(wish.branch()))
+                        call,
+                        state -> request.branch().isEmpty() || state.places().hasBranch(request.branch()))
                 .thenApply(result -> result.flatMap(known -> known
-                        ? time("desired_time", wish.desiredTime()).flatMap(moment -> requireNotOver(wish, moment))
+                        ? time("desired_time", request.desiredTime()).flatMap(moment -> requireNotOver(request, moment))
                         : Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()))));
     }
 
     /** Checks that the desired time has not passed. Requests with an end time are checked by the rules instead. */
-    private Result<Inputs.Success> requireNotOver(Wish wish, Optional<Instant> moment) {
-        boolean isOver = wish.endTime().isEmpty()
+    private Result<Inputs.Success> requireNotOver(JoinRequest request, Optional<Instant> moment) {
+        boolean isOver = request.endTime().isEmpty()
                 && moment.filter(gateway.now()::isAfter).isPresent();
         return isOver
                 ? Result.failed(new Failure.Rejected(Refusal.ALREADY_OVER.rejected()))
@@ -91,16 +92,17 @@ public final class Waitlist {
     /**
      * A waitlist entry with its user and its position in the queue.
      *
-     * @param place the position; 0 if the user is no longer waiting
+     * @param position the position; 0 if the user is no longer waiting
      */
-    public record Waiting(WaitlistEntry entry, User user, int place) {
+    public record EntryView(WaitlistEntry entry, User user, int position) {
 
-        public static Waiting of(SeatState state, WaitlistEntry entry) {
-            return new Waiting(entry, state.accounts().orErased(entry.user()), state.placeInQueue(entry, PLACE_MAX));
+        public static EntryView of(LibraryState state, WaitlistEntry entry) {
+            return new EntryView(
+                    entry, state.accounts().getOrPlaceholder(entry.user()), state.positionInQueue(entry, POSITION_MAX));
         }
 
         /** Returns the current state of a new entry, which may have been notified or removed since. */
-        static Waiting ofJoined(SeatState state, WaitlistEntry entry) {
+        static EntryView ofJoined(LibraryState state, WaitlistEntry entry) {
             return of(state, state.waitlistEntry(entry.id()).orElse(entry.notifiedAt(entry.created())));
         }
     }
@@ -110,47 +112,48 @@ public final class Waitlist {
      *
      * @param after only later entries are returned
      */
-    public CompletableFuture<Result<List<Waiting>>> inBranch(Call call, String typed, WaitlistId after, int max) {
+    public CompletableFuture<Result<List<EntryView>>> listForBranch(
+            Call call, String typed, WaitlistId after, int max) {
         return gateway.readBranch(
                 call,
                 typed,
                 (state, branch) -> state.waitlistIn(branch, after, max).stream()
-                        .map(entry -> Waiting.of(state, entry))
+                        .map(entry -> EntryView.of(state, entry))
                         .toList());
     }
 
     /** Returns the view of an entry that was just removed from the waitlist. */
-    public CompletableFuture<Result<Waiting>> left(Call call, Result<WaitlistEntry> left) {
-        return gateway.readAfter(
+    public CompletableFuture<Result<EntryView>> viewOfRemoved(Call call, Result<WaitlistEntry> removed) {
+        return gateway.readAfterWrite(
                 call,
-                left,
-                (state, entry) -> new Waiting(entry, state.accounts().orErased(entry.user()), 0));
+                removed,
+                (state, entry) -> new EntryView(entry, state.accounts().getOrPlaceholder(entry.user()), 0));
     }
 
     /** Adds the user and the queue position to an entry that was just created. */
-    public CompletableFuture<Result<Waiting>> placed(Call call, Result<WaitlistEntry> joined) {
-        return gateway.readAfter(call, joined, Waiting::ofJoined);
+    public CompletableFuture<Result<EntryView>> viewOfJoined(Call call, Result<WaitlistEntry> joined) {
+        return gateway.readAfterWrite(call, joined, EntryView::ofJoined);
     }
 
     /** Returns a user's entries with their queue positions, newest first, including those already notified. */
-    public CompletableFuture<Result<List<Waiting>>> placesOf(Call call, UserId user) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
+    public CompletableFuture<Result<List<EntryView>>> viewsForUser(Call call, UserId user) {
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .then(valid -> gateway.read(
                         call,
-                        state -> visible(state, call.actor(), user)
-                                .map(entry -> Waiting.of(state, entry))
+                        state -> visibleEntries(state, call.actor(), user)
+                                .map(entry -> EntryView.of(state, entry))
                                 .toList()));
     }
 
     /** Returns a user's entries, newest first, including those already notified. */
-    public CompletableFuture<Result<List<WaitlistEntry>>> ofUser(Call call, UserId user) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
+    public CompletableFuture<Result<List<WaitlistEntry>>> listForUser(Call call, UserId user) {
+        return Inputs.check(Inputs.checkActsFor(call, user))
                 .then(valid -> gateway.read(
-                        call, state -> visible(state, call.actor(), user).toList()));
+                        call, state -> visibleEntries(state, call.actor(), user).toList()));
     }
 
     /** Returns the entries of a user that the reader may see, newest first. */
-    public static Stream<WaitlistEntry> visible(SeatState state, Actor reader, UserId user) {
+    public static Stream<WaitlistEntry> visibleEntries(LibraryState state, Actor reader, UserId user) {
         return state.waitlistOf(user).stream()
                 .filter(entry -> reader.maySee(
                         user,
@@ -160,7 +163,7 @@ public final class Waitlist {
 
     public CompletableFuture<Result<WaitlistEntry>> leave(Call call, WaitlistId id) {
         return gateway.propose(
-                call, new SeatCommand.LeaveWaitlist(id), Outcome.WaitlistLeft.class, Outcome.WaitlistLeft::entry);
+                call, new LibraryCommand.LeaveWaitlist(id), Outcome.WaitlistLeft.class, Outcome.WaitlistLeft::entry);
     }
 
     /**
@@ -169,35 +172,38 @@ public final class Waitlist {
      * @param message the text to send; empty for the default
      * @return the notified user, or empty if nobody is waiting
      */
-    public CompletableFuture<Result<Optional<Told>>> tell(Call call, SeatId seat, String message) {
+    public CompletableFuture<Result<Optional<NotifiedUser>>> notifyNext(Call call, SeatId seat, String message) {
         return Inputs.check(Inputs.text(TextRule.MESSAGE, message))
-                .then(valid ->
-                        gateway.propose(call, new SeatCommand.Notify(seat, message), Outcome.class, Waitlist::told));
+                .then(valid -> gateway.propose(
+                        call, new LibraryCommand.Notify(seat, message), Outcome.class, Waitlist::toNotifiedUser));
     }
 
-    private static Optional<Told> told(Outcome outcome) {
+    private static Optional<NotifiedUser> toNotifiedUser(Outcome outcome) {
         return outcome instanceof Outcome.Notified notified
-                ? Optional.of(new Told(notified.entry().user(), notified.studentId(), notified.message()))
+                ? Optional.of(new NotifiedUser(notified.entry().user(), notified.studentId(), notified.message()))
                 : Optional.empty();
     }
 
-    private static Optional<Failure> seatOrBranch(Wish wish) {
-        return wish.seat().isEmpty() && wish.branch().isBlank()
+    private static Optional<Failure> requireSeatOrBranch(JoinRequest request) {
+        return request.seat().isEmpty() && request.branch().isBlank()
                 ? Optional.of(new Failure.Rejected(Refusal.SEAT_OR_BRANCH_NEEDED.rejected()))
                 : Optional.empty();
     }
 
     /** Builds the command to join the waitlist. An end time requires a desired time. */
-    private Result<SeatCommand.JoinWaitlist> command(UserId user, Wish wish) {
-        if (wish.desiredTime().isEmpty() && !wish.endTime().isEmpty()) {
+    private Result<LibraryCommand.JoinWaitlist> command(UserId user, JoinRequest request) {
+        if (request.desiredTime().isEmpty() && !request.endTime().isEmpty()) {
             return Result.failed(Failure.Invalid.of(
-                    Failure.Flaw.BAD_VALUE, "desired_time", "desired_time must be given where desired_end_time is"));
+                    Failure.InvalidReason.BAD_VALUE,
+                    "desired_time",
+                    "desired_time must be given where desired_end_time is"));
         }
         // Until the upgrade to level 2 is complete, ignore the area and wait for the whole branch.
-        String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? wish.area() : "";
-        return time("desired_time", wish.desiredTime())
-                .flatMap(from -> time("desired_end_time", wish.endTime())
-                        .map(to -> new SeatCommand.JoinWaitlist(user, wish.seat(), wish.branch(), from, to, area)));
+        String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? request.area() : "";
+        return time("desired_time", request.desiredTime())
+                .flatMap(from -> time("desired_end_time", request.endTime())
+                        .map(to -> new LibraryCommand.JoinWaitlist(
+                                user, request.seat(), request.branch(), from, to, area)));
     }
 
     private static Result<Optional<Instant>> time(String field, String text) {

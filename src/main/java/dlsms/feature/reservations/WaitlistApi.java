@@ -1,9 +1,9 @@
 package dlsms.feature.reservations;
 
 import com.google.protobuf.Timestamp;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Times;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Times;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
@@ -26,7 +26,7 @@ import java.util.Optional;
 /** Implements the gRPC service dlsms.v1.WaitlistService. */
 public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBase {
 
-    private static final int PAGE_MAX = 1_000;
+    private static final int PAGE_SIZE_MAX = 1_000;
 
     private final Waitlist waitlist;
     private final Accounts accounts;
@@ -42,19 +42,20 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
                 Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
         Replies.send(
                 to,
-                incoming -> wish(request, seat)
-                        .then(wish -> waitlist.possible(incoming.read(), wish)
+                incoming -> joinRequest(request, seat)
+                        .then(joinRequest -> waitlist.validate(incoming.read(), joinRequest)
                                 .thenCompose(known ->
                                         known.then(any -> accounts.resolve(incoming.read(), request.getUser())))
-                                .thenCompose(found -> found.then(user -> waitlist.join(incoming.call(""), user, wish)))
-                                .thenCompose(joined -> waitlist.placed(incoming.read(), joined))),
+                                .thenCompose(found ->
+                                        found.then(user -> waitlist.join(incoming.call(""), user, joinRequest)))
+                                .thenCompose(joined -> waitlist.viewOfJoined(incoming.read(), joined))),
                 WaitlistApi::entry);
     }
 
-    private static Result<Waitlist.Wish> wish(CreateWaitlistEntryRequest request, Optional<SeatId> seat) {
+    private static Result<Waitlist.JoinRequest> joinRequest(CreateWaitlistEntryRequest request, Optional<SeatId> seat) {
         return text("desired_time", request.hasDesiredTime(), request.getDesiredTime())
                 .flatMap(from -> text("desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime())
-                        .map(to -> new Waitlist.Wish(seat, request.getBranch(), from, to, request.getArea())));
+                        .map(to -> new Waitlist.JoinRequest(seat, request.getBranch(), from, to, request.getArea())));
     }
 
     private static Result<String> text(String field, boolean given, Timestamp time) {
@@ -67,7 +68,7 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
         Replies.sendList(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> waitlist.placesOf(incoming.read(), user)),
+                        incoming.read(), request.getUser(), user -> waitlist.viewsForUser(incoming.read(), user)),
                 entries -> ListWaitlistEntriesResponse.newBuilder()
                         .addAllEntries(entries.stream().map(WaitlistApi::entry).toList())
                         .build());
@@ -77,18 +78,18 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
     public void listBranchWaitlist(ListBranchWaitlistRequest request, StreamObserver<ListBranchWaitlistResponse> to) {
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_MAX, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX)
                         .then(page -> page.afterNumber()
-                                .then(after -> waitlist.inBranch(
+                                .then(after -> waitlist.listForBranch(
                                         incoming.read(), request.getBranch(), new WaitlistId(after), page.size() + 1))
                                 .thenApply(result -> result.map(found -> list(page, found)))),
                 answer -> answer);
     }
 
-    private static ListBranchWaitlistResponse list(Page page, List<Waitlist.Waiting> found) {
+    private static ListBranchWaitlistResponse list(Page page, List<Waitlist.EntryView> found) {
         return ListBranchWaitlistResponse.newBuilder()
                 .addAllEntries(page.of(found).stream().map(WaitlistApi::entry).toList())
-                .setNextPageToken(page.next(found, each -> each.entry().id()))
+                .setNextPageToken(page.nextToken(found, each -> each.entry().id()))
                 .build();
     }
 
@@ -97,7 +98,7 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
         Replies.send(
                 to,
                 incoming -> waitlist.leave(incoming.call(""), new WaitlistId(request.getEntryId()))
-                        .thenCompose(left -> waitlist.left(incoming.read(), left)),
+                        .thenCompose(left -> waitlist.viewOfRemoved(incoming.read(), left)),
                 WaitlistApi::entry);
     }
 
@@ -105,30 +106,31 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
     public void notifyNext(NotifyNextRequest request, StreamObserver<NotifyNextResponse> to) {
         Replies.send(
                 to,
-                incoming -> waitlist.tell(incoming.call(""), new SeatId(request.getSeatId()), request.getMessage()),
-                told -> told.map(WaitlistApi::told).orElseGet(NotifyNextResponse::getDefaultInstance));
+                incoming ->
+                        waitlist.notifyNext(incoming.call(""), new SeatId(request.getSeatId()), request.getMessage()),
+                notified -> notified.map(WaitlistApi::toResponse).orElseGet(NotifyNextResponse::getDefaultInstance));
     }
 
-    private static NotifyNextResponse told(Waitlist.Told told) {
+    private static NotifyNextResponse toResponse(Waitlist.NotifiedUser notified) {
         return NotifyNextResponse.newBuilder()
-                .setUserId(told.user().value())
-                .setStudentId(told.studentId())
-                .setMessage(told.message())
+                .setUserId(notified.user().value())
+                .setStudentId(notified.studentId())
+                .setMessage(notified.message())
                 .build();
     }
 
-    public static WaitlistEntry entry(Waitlist.Waiting waiting) {
-        dlsms.core.seat.WaitlistEntry entry = waiting.entry();
+    public static WaitlistEntry entry(Waitlist.EntryView view) {
+        dlsms.core.model.WaitlistEntry entry = view.entry();
         var message = WaitlistEntry.newBuilder()
                 .setId(entry.id().value())
                 .setUserId(entry.user().value())
                 .setBranch(entry.branch())
                 .setArea(entry.area())
                 .setCreateTime(Convert.timestamp(entry.created()))
-                .setPlace(waiting.place())
-                .setStudentId(waiting.user().studentId())
-                .setUserName(waiting.user().name());
-        entry.needs().ifPresent(needs -> message.addAllFeatures(needs.features()));
+                .setPlace(view.position())
+                .setStudentId(view.user().studentId())
+                .setUserName(view.user().name());
+        entry.requirements().ifPresent(needs -> message.addAllFeatures(needs.features()));
         entry.seat().map(SeatId::value).ifPresent(message::setSeatId);
         entry.desired().map(Convert::timestamp).ifPresent(message::setDesiredTime);
         entry.end().map(Convert::timestamp).ifPresent(message::setDesiredEndTime);

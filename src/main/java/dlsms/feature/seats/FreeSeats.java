@@ -1,12 +1,12 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.PlaceTable;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.PlaceTable;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Slot;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -25,7 +25,7 @@ public final class FreeSeats {
     private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private Optional<Count> latest = Optional.empty();
+    private Optional<CachedCounts> cached = Optional.empty();
 
     public FreeSeats(Gateway gateway) {
         this.gateway = gateway;
@@ -36,61 +36,62 @@ public final class FreeSeats {
      *
      * @param seats the number of seats that are neither closed nor lent
      */
-    public record Place(String id, PlaceDetails details, int seats, int free, boolean open, List<Place> areas) {}
+    public record PlaceCounts(
+            String id, PlaceDetails details, int seats, int free, boolean open, List<PlaceCounts> areas) {}
 
-    private record Count(Slot valid, CompletableFuture<Result<List<Place>>> branches) {}
+    private record CachedCounts(Slot valid, CompletableFuture<Result<List<PlaceCounts>>> branches) {}
 
-    private record Moment(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> details) {}
+    private record Snapshot(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> details) {}
 
     /** Returns the counts of all branches, ordered by id. Reads the local state, so it works without a majority. */
-    public synchronized CompletableFuture<Result<List<Place>>> now() {
+    public synchronized CompletableFuture<Result<List<PlaceCounts>>> current() {
         Instant now = gateway.now();
-        if (latest.filter(count -> count.valid().contains(now)).isEmpty()) {
-            CompletableFuture<Result<List<Place>>> counted = gateway.read(
-                            Call.bySystem("", CACHE_TTL).here(0),
-                            state -> new Moment(
+        if (cached.filter(count -> count.valid().contains(now)).isEmpty()) {
+            CompletableFuture<Result<List<PlaceCounts>>> counted = gateway.read(
+                            Call.bySystem("", CACHE_TTL).withLocalRead(0),
+                            state -> new Snapshot(
                                     state.timetable(),
                                     state.calendars(),
                                     state.places().details()))
-                    .thenCompose(result -> gateway.runAsync(() -> result.map(moment -> count(moment, now))));
-            latest = Optional.of(new Count(new Slot(now, now.plus(CACHE_TTL)), counted));
+                    .thenCompose(result -> gateway.runAsync(() -> result.map(snapshot -> count(snapshot, now))));
+            cached = Optional.of(new CachedCounts(new Slot(now, now.plus(CACHE_TTL)), counted));
         }
-        return latest.orElseThrow().branches();
+        return cached.orElseThrow().branches();
     }
 
-    private static List<Place> count(Moment moment, Instant now) {
+    private static List<PlaceCounts> count(Snapshot snapshot, Instant now) {
         var at = new Slot(now, now.plus(1, ChronoUnit.MICROS));
         var byArea = new TreeMap<Scope, List<SeatSchedule>>();
-        moment.seats().seats().stream()
+        snapshot.seats().seats().stream()
                 .filter(each -> !each.seat().details().retired())
                 .forEach(each -> byArea.computeIfAbsent(Scope.of(each.seat()), any -> new ArrayList<>())
                         .add(each));
-        var byBranch = new TreeMap<String, List<Place>>();
+        var byBranch = new TreeMap<String, List<PlaceCounts>>();
         byArea.forEach((area, seats) -> {
             seats.removeIf(each -> each.seat().isClosed(at));
-            boolean open = moment.calendars().at(area).isOpen(at.start(), at.end());
+            boolean open = snapshot.calendars().at(area).isOpen(at.start(), at.end());
             int free = open
                     ? (int) seats.stream().filter(each -> !each.isTaken(at)).count()
                     : 0;
             byBranch.computeIfAbsent(area.branch(), any -> new ArrayList<>())
-                    .add(new Place(area.area(), details(moment, area), seats.size(), free, open, List.of()));
+                    .add(new PlaceCounts(area.area(), details(snapshot, area), seats.size(), free, open, List.of()));
         });
         return byBranch.entrySet().stream()
-                .map(branch -> branch(moment, branch.getKey(), branch.getValue()))
+                .map(branch -> branch(snapshot, branch.getKey(), branch.getValue()))
                 .toList();
     }
 
-    private static Place branch(Moment moment, String id, List<Place> areas) {
-        return new Place(
+    private static PlaceCounts branch(Snapshot snapshot, String id, List<PlaceCounts> areas) {
+        return new PlaceCounts(
                 id,
-                details(moment, new Scope(id, "")),
-                areas.stream().mapToInt(Place::seats).sum(),
-                areas.stream().mapToInt(Place::free).sum(),
-                areas.stream().anyMatch(Place::open),
+                details(snapshot, new Scope(id, "")),
+                areas.stream().mapToInt(PlaceCounts::seats).sum(),
+                areas.stream().mapToInt(PlaceCounts::free).sum(),
+                areas.stream().anyMatch(PlaceCounts::open),
                 List.copyOf(areas));
     }
 
-    private static PlaceDetails details(Moment moment, Scope place) {
-        return moment.details().get(place).orElseGet(() -> PlaceDetails.none(0, place));
+    private static PlaceDetails details(Snapshot snapshot, Scope place) {
+        return snapshot.details().get(place).orElseGet(() -> PlaceDetails.empty(0, place));
     }
 }

@@ -2,8 +2,8 @@ package dlsms.feature.seats;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.SeatId;
 import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.net.gate.Permits;
@@ -73,13 +73,13 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
 
     /** Takes a permit for the current call, and returns the limit that refuses it, if any. */
     private Optional<Limit> takePermit() {
-        Permit permit = permits.pictureDownload();
+        Permit permit = permits.acquirePictureDownload();
         // The context ends when the response has been written, or when the caller has gone.
-        Context.current().addListener(ended -> permit.giveBack(), Runnable::run);
-        return permit.refusedFor();
+        Context.current().addListener(ended -> permit.release(), Runnable::run);
+        return permit.refusingLimit();
     }
 
-    static Picture message(dlsms.core.seat.Picture picture) {
+    static Picture message(dlsms.core.model.Picture picture) {
         return Picture.newBuilder()
                 .setHash(picture.file().hash())
                 .setWidth(picture.file().width())

@@ -13,7 +13,7 @@ record PictureFormat(String mediaType, int width, int height) {
 
     private static final String DAMAGED = "the picture is damaged or incomplete";
 
-    private static final int JPEG_SCAN = 0xDA;
+    private static final int JPEG_START_OF_SCAN = 0xDA;
     private static final int JPEG_EXIF = 0xE1;
     private static final int EXIF_ORIENTATION = 0x0112;
 
@@ -54,31 +54,31 @@ record PictureFormat(String mediaType, int width, int height) {
     private static PictureFormat jpeg(ByteBuffer bytes, String text) throws ParseException {
         int width = 0;
         int height = 0;
-        boolean isTurned = false;
-        int at = 2;
-        while (text.charAt(at + 1) != JPEG_SCAN) {
-            int marker = text.charAt(at + 1);
-            require(text.charAt(at) == 0xFF);
+        boolean isRotated = false;
+        int offset = 2;
+        while (text.charAt(offset + 1) != JPEG_START_OF_SCAN) {
+            int marker = text.charAt(offset + 1);
+            require(text.charAt(offset) == 0xFF);
             if (marker >= 0xC0 && marker <= 0xC2) { // the frame headers that browsers support
-                height = bytes.getChar(at + 5);
-                width = bytes.getChar(at + 7);
-            } else if (marker == JPEG_EXIF && text.startsWith("Exif", at + 4)) {
-                isTurned = isTurned(bytes.slice(at + 10, bytes.getChar(at + 2) - 8));
+                height = bytes.getChar(offset + 5);
+                width = bytes.getChar(offset + 7);
+            } else if (marker == JPEG_EXIF && text.startsWith("Exif", offset + 4)) {
+                isRotated = isRotated(bytes.slice(offset + 10, bytes.getChar(offset + 2) - 8));
             }
-            at += marker == 0xFF ? 1 : 2 + bytes.getChar(at + 2);
+            offset += marker == 0xFF ? 1 : 2 + bytes.getChar(offset + 2);
         }
-        require(text.indexOf("\u00FF\u00D9", at) > 0);
-        return new PictureFormat("image/jpeg", isTurned ? height : width, isTurned ? width : height);
+        require(text.indexOf("\u00FF\u00D9", offset) > 0);
+        return new PictureFormat("image/jpeg", isRotated ? height : width, isRotated ? width : height);
     }
 
     /** Returns whether the Exif data turns the picture by a quarter, as cameras do for upright photos. */
-    private static boolean isTurned(ByteBuffer exif) {
+    private static boolean isRotated(ByteBuffer exif) {
         try {
             exif.order(exif.get(0) == 'I' ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);
             int directory = exif.getInt(4);
             return IntStream.range(0, exif.getChar(directory))
                     .map(entry -> directory + 2 + 12 * entry)
-                    .anyMatch(at -> exif.getChar(at) == EXIF_ORIENTATION && exif.getChar(at + 8) >= 5);
+                    .anyMatch(offset -> exif.getChar(offset) == EXIF_ORIENTATION && exif.getChar(offset + 8) >= 5);
         } catch (IndexOutOfBoundsException e) {
             return false; // browsers ignore damaged metadata too
         }

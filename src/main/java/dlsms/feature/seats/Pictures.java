@@ -1,14 +1,14 @@
 package dlsms.feature.seats;
 
 import com.google.api.HttpBody;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.Picture;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.TextRule;
 import dlsms.engine.hash.Sha256;
 import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
@@ -33,16 +33,16 @@ import org.slf4j.LoggerFactory;
 public final class Pictures {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
-    private static final Result<HttpBody> UNKNOWN =
+    private static final Result<HttpBody> NOT_FOUND =
             Result.failed(new Failure.Rejected(Refusal.PICTURE_UNKNOWN.rejected()));
     private static final Logger LOG = LoggerFactory.getLogger(Pictures.class);
 
     private final Gateway gateway;
-    private final SharedFiles files;
+    private final PictureFileCache files;
 
     public Pictures(Gateway gateway) {
         this.gateway = gateway;
-        this.files = new SharedFiles(gateway.machine()::picture, gateway.machine()::picturesVersion);
+        this.files = new PictureFileCache(gateway.machine()::picture, gateway.machine()::picturesVersion);
     }
 
     /** @param content the new file; no bytes remove the current one */
@@ -54,7 +54,7 @@ public final class Pictures {
                         descriptions,
                         change -> gateway.change(
                                         call,
-                                        new SeatCommand.SetPicture(area, Optional.empty(), change),
+                                        new LibraryCommand.SetPicture(area, Optional.empty(), change),
                                         PlaceDetails.class)
                                 .thenApply(result -> result.map(PlaceDetails::picture))));
     }
@@ -65,7 +65,7 @@ public final class Pictures {
                 content,
                 descriptions,
                 change -> gateway.change(
-                                call, new SeatCommand.SetPicture(Scope.ALL, Optional.of(seat), change), Seat.class)
+                                call, new LibraryCommand.SetPicture(Scope.ALL, Optional.of(seat), change), Seat.class)
                         .thenApply(result ->
                                 result.map(changed -> changed.details().picture())));
     }
@@ -74,7 +74,7 @@ public final class Pictures {
             Optional<byte[]> content,
             Map<String, String> descriptions,
             Function<Picture.Change, CompletableFuture<Result<Picture>>> propose) {
-        return gateway.runAsync(() -> validated(content, descriptions))
+        return gateway.runAsync(() -> validate(content, descriptions))
                 .thenCompose(result -> result.then(propose))
                 .thenApply(result -> result.map(picture -> {
                     LOG.info("event=picture-changed bytes={}", picture.file().bytes());
@@ -82,7 +82,7 @@ public final class Pictures {
                 }));
     }
 
-    private static Result<Picture.Change> validated(Optional<byte[]> content, Map<String, String> descriptions) {
+    private static Result<Picture.Change> validate(Optional<byte[]> content, Map<String, String> descriptions) {
         var texts = new TreeMap<String, String>();
         for (Map.Entry<String, String> each : descriptions.entrySet()) {
             Optional<Failure> problem = Inputs.languageKey("descriptions", each.getKey())
@@ -91,7 +91,7 @@ public final class Pictures {
                 return Result.failed(problem.get());
             }
             texts.put(
-                    LanguageTags.standard(each.getKey()).orElseThrow(),
+                    LanguageTags.normalize(each.getKey()).orElseThrow(),
                     each.getValue().strip());
         }
         return content.isEmpty()
@@ -105,7 +105,7 @@ public final class Pictures {
         }
         if (content.length > Picture.FILE_BYTES_MAX) {
             return Result.failed(new Failure.Invalid(
-                    Failure.Flaw.BAD_VALUE,
+                    Failure.InvalidReason.BAD_VALUE,
                     "content",
                     "the picture has more than " + Picture.FILE_BYTES_MAX + " bytes (pictureBytesMax): scale it down",
                     OptionalLong.of(Picture.FILE_BYTES_MAX)));
@@ -117,22 +117,22 @@ public final class Pictures {
                     new Picture.File(hash, content.length, format.width(), format.height()),
                     new Picture.Content(format.mediaType(), ByteBuffer.wrap(content))));
         } catch (ParseException e) {
-            return Result.failed(Inputs.bad("content", e.getMessage()));
+            return Result.failed(Inputs.invalid("content", e.getMessage()));
         }
     }
 
     /** Needs no majority if this node has the file, because a hash always names the same content. */
     CompletableFuture<Result<HttpBody>> content(Call call, String hash) {
         if (!HASH.matcher(hash).matches()) {
-            return CompletableFuture.completedFuture(UNKNOWN);
+            return CompletableFuture.completedFuture(NOT_FOUND);
         }
-        return stored(hash)
-                .thenCompose(first -> first != UNKNOWN
+        return readStored(hash)
+                .thenCompose(first -> first != NOT_FOUND
                         ? CompletableFuture.completedFuture(first)
-                        : gateway.read(call, state -> hash).thenCompose(current -> current.then(this::stored)));
+                        : gateway.read(call, state -> hash).thenCompose(current -> current.then(this::readStored)));
     }
 
-    private CompletableFuture<Result<HttpBody>> stored(String hash) {
-        return gateway.runAsync(() -> files.get(hash).map(Result::ok).orElse(UNKNOWN));
+    private CompletableFuture<Result<HttpBody>> readStored(String hash) {
+        return gateway.runAsync(() -> files.get(hash).map(Result::ok).orElse(NOT_FOUND));
     }
 }

@@ -1,25 +1,25 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TypedText;
 import dlsms.feature.notices.NoticeFeed;
+import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.feature.settings.Places;
-import dlsms.feature.settings.PreviewMessages;
 import dlsms.service.Call;
 import dlsms.service.Failure;
-import dlsms.service.PlainText;
 import dlsms.service.Result;
+import dlsms.service.SearchText;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.IdentityCache;
-import dlsms.service.grpc.Masks;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
+import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.Area;
 import dlsms.wire.v1.Availability;
 import dlsms.wire.v1.Branch;
@@ -58,25 +58,25 @@ import java.util.stream.Stream;
 public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     /** The default and maximum number of seats on one page. */
-    private static final int PAGE_MAX = 5_000;
+    private static final int PAGE_SIZE_MAX = 5_000;
 
     private static final String ALL_BRANCHES = "-";
     private static final List<String> FEATURES = Stream.concat(
-                    Stream.of(SeatMessages.POWER, SeatMessages.MONITOR),
+                    Stream.of(SeatProtos.POWER, SeatProtos.MONITOR),
                     Stream.of(SeatFeature.values()).map(SeatFeature::field))
             .toList();
-    private static final int CACHED_MAX = 16;
+    private static final int CACHED_RESPONSES_MAX = 16;
 
     private final Seats seats;
     private final Places places;
     private final SeatFeed feed;
     private final NoticeFeed notices;
     private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> lists =
-            new IdentityCache<>(CACHED_MAX, SeatApi::list);
+            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::list);
     private final IdentityCache<List<Seats.SeatView>, Map<Scope, Long>> areaSizes =
-            new IdentityCache<>(CACHED_MAX, SeatApi::countByArea);
+            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::countByArea);
     private final IdentityCache<SeatFeed.Change, SeatsChange> changes =
-            new IdentityCache<>(CACHED_MAX, SeatApi::change);
+            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::change);
 
     public SeatApi(Seats seats, Places places, SeatFeed feed, NoticeFeed notices) {
         this.seats = seats;
@@ -95,10 +95,10 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     private CompletableFuture<Result<List<Branch>>> branches(Call call) {
         return seats.branches(call)
-                .thenCompose(result -> result.then(found -> places.all(call.here(result.index()))
+                .thenCompose(result -> result.then(found -> places.all(call.withLocalRead(result.index()))
                         .thenApply(known -> known.map(details -> found.stream()
-                                .map(each -> SeatMessages.branch(each, details))
-                                .sorted(Comparator.comparing(Branch::getName, PlainText.ORDER))
+                                .map(each -> SeatProtos.branch(each, details))
+                                .sorted(Comparator.comparing(Branch::getName, SearchText.NATURAL_ORDER))
                                 .toList()))));
     }
 
@@ -107,22 +107,22 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         var scope = new Scope(request.getBranch(), "");
         Replies.send(
                 to,
-                incoming -> Masks.applied(request)
-                        .then(changed -> places.change(incoming.call(""), scope, ChangeMessages.change(changed)))
-                        .thenCompose(result -> result.thenShow(set ->
-                                branches(incoming.read()).thenApply(all -> all.map(found -> changed(found, set))))),
+                incoming -> UpdateMasks.apply(request)
+                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.change(changed)))
+                        .thenCompose(result -> result.thenRead(saved -> branches(incoming.read())
+                                .thenApply(all -> all.map(found -> changedBranch(found, saved))))),
                 branch -> branch);
     }
 
     /**
      * Finds the changed branch in the list, or builds it if absent (branches with only retired seats are not listed).
      */
-    private static Branch changed(List<Branch> found, PlaceDetails set) {
-        String id = set.scope().branch();
+    private static Branch changedBranch(List<Branch> found, PlaceDetails saved) {
+        String id = saved.scope().branch();
         return found.stream()
                 .filter(each -> each.getId().equals(id))
                 .findFirst()
-                .orElseGet(() -> SeatMessages.branch(new Seats.Branch(id, 0, 0, 0), Map.of(set.scope(), set)));
+                .orElseGet(() -> SeatProtos.branch(new Seats.Branch(id, 0, 0, 0), Map.of(saved.scope(), saved)));
     }
 
     @Override
@@ -135,8 +135,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     private CompletableFuture<Result<List<Area>>> areas(Call call, String branch) {
         var filter = new Seats.Filter(branch, "", Optional.empty(), Optional.empty(), false, List.of(), false);
-        return known(call, branch, seats.timed(call, filter, Optional.empty()))
-                .thenCompose(result -> result.then(found -> places.all(call.here(result.index()))
+        return requireBranch(call, branch, seats.findWithTimes(call, filter, Optional.empty()))
+                .thenCompose(result -> result.then(found -> places.all(call.withLocalRead(result.index()))
                         .thenApply(known -> known.map(details -> areas(found, details)))));
     }
 
@@ -146,9 +146,9 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     }
 
     private List<Area> areas(List<Seats.SeatView> found, Map<Scope, PlaceDetails> details) {
-        return areaSizes.of(found).entrySet().stream()
-                .map(each -> SeatMessages.area(each.getKey(), each.getValue(), details))
-                .sorted(Comparator.comparing(Area::getName, PlainText.ORDER))
+        return areaSizes.get(found).entrySet().stream()
+                .map(each -> SeatProtos.area(each.getKey(), each.getValue(), details))
+                .sorted(Comparator.comparing(Area::getName, SearchText.NATURAL_ORDER))
                 .toList();
     }
 
@@ -157,23 +157,24 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> Masks.applied(request)
-                        .then(changed -> places.change(incoming.call(""), scope, ChangeMessages.change(changed)))
-                        .thenCompose(result -> result.thenShow(set -> areas(incoming.read(), request.getBranch())
+                incoming -> UpdateMasks.apply(request)
+                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.change(changed)))
+                        .thenCompose(result -> result.thenRead(saved -> areas(incoming.read(), request.getBranch())
                                 .thenApply(all -> all.map(found -> found.stream()
-                                        .filter(each ->
-                                                each.getId().equals(set.scope().area()))
+                                        .filter(each -> each.getId()
+                                                .equals(saved.scope().area()))
                                         .findFirst()
-                                        .orElseGet(
-                                                () -> SeatMessages.area(set.scope(), 0, Map.of(set.scope(), set))))))),
+                                        .orElseGet(() ->
+                                                SeatProtos.area(saved.scope(), 0, Map.of(saved.scope(), saved))))))),
                 area -> area);
     }
 
     @Override
     public void listSeats(ListSeatsRequest request, StreamObserver<ListSeatsResponse> to) {
         Replies.sendList(to, incoming -> find(incoming.read(), request), found -> {
-            boolean whole = request.getPageToken().isEmpty() && request.getPageSize() == 0 && found.size() <= PAGE_MAX;
-            return whole ? lists.of(found) : page(request, found);
+            boolean isWholeList =
+                    request.getPageToken().isEmpty() && request.getPageSize() == 0 && found.size() <= PAGE_SIZE_MAX;
+            return isWholeList ? lists.get(found) : page(request, found);
         });
     }
 
@@ -182,31 +183,32 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 .flatMap(page -> page.afterNumber())
                 .flatMap(after -> filter(request))
                 .then(filter -> Convert.window(request.getStartTime(), request.getEndTime())
-                        .then(window -> known(call, filter.branch(), seats.timed(call, filter, window))));
+                        .then(window ->
+                                requireBranch(call, filter.branch(), seats.findWithTimes(call, filter, window))));
     }
 
     // Turns an empty list of seats into a refusal if the branch does not exist.
-    private CompletableFuture<Result<List<Seats.SeatView>>> known(
+    private CompletableFuture<Result<List<Seats.SeatView>>> requireBranch(
             Call call, String branch, CompletableFuture<Result<List<Seats.SeatView>>> seatsFound) {
         return seatsFound.thenCompose(found -> found.then(list -> list.isEmpty() && !branch.isEmpty()
-                ? known(call, branch).thenApply(name -> name.flatMap(any -> found))
+                ? requireBranch(call, branch).thenApply(name -> name.flatMap(any -> found))
                 : seatsFound));
     }
 
-    private static Optional<String> stored(List<Seats.Branch> branches, String typed) {
+    private static Optional<String> storedBranchName(List<Seats.Branch> branches, String input) {
         for (Seats.Branch branch : branches) {
-            if (branch.name().equals(typed)) {
-                return Optional.of(typed);
+            if (branch.name().equals(input)) {
+                return Optional.of(input);
             }
         }
         return branches.stream()
                 .map(Seats.Branch::name)
-                .filter(name -> TypedText.same(name, typed))
+                .filter(name -> TypedText.areEquivalent(name, input))
                 .findFirst();
     }
 
     private static Result<Page> page(ListSeatsRequest request) {
-        return Page.of(request.getPageSize(), request.getPageToken(), PAGE_MAX, PAGE_MAX);
+        return Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX);
     }
 
     // Returns the requested page of the seats. The page size and token were validated before the search.
@@ -218,13 +220,13 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         List<Seats.SeatView> rest =
                 found.stream().filter(view -> view.seat().id().value() > after).toList();
         return list(page.of(rest)).toBuilder()
-                .setNextPageToken(page.next(rest, view -> view.seat().id()))
+                .setNextPageToken(page.nextToken(rest, view -> view.seat().id()))
                 .build();
     }
 
     private static ListSeatsResponse list(List<Seats.SeatView> seats) {
         var response = ListSeatsResponse.newBuilder();
-        seats.forEach(view -> response.addSeats(SeatMessages.seat(view)));
+        seats.forEach(view -> response.addSeats(SeatProtos.seat(view)));
         return response.build();
     }
 
@@ -234,8 +236,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 .map(valid -> new Seats.Filter(
                         request.getBranch().equals(ALL_BRANCHES) ? "" : request.getBranch(),
                         request.getArea(),
-                        wanted(features, SeatMessages.POWER),
-                        wanted(features, SeatMessages.MONITOR),
+                        featureFilter(features, SeatProtos.POWER),
+                        featureFilter(features, SeatProtos.MONITOR),
                         request.getAvailableOnly(),
                         features.stream()
                                 .flatMap(name -> SeatFeature.of(name).stream())
@@ -243,7 +245,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                         request.getRetired()));
     }
 
-    private static Optional<Boolean> wanted(List<String> features, String feature) {
+    private static Optional<Boolean> featureFilter(List<String> features, String feature) {
         return features.contains(feature) ? Optional.of(true) : Optional.empty();
     }
 
@@ -257,14 +259,14 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     private static Result<List<String>> unknownFeature(String feature) {
         return Result.failed(Failure.Invalid.of(
-                Failure.Flaw.BAD_VALUE,
+                Failure.InvalidReason.BAD_VALUE,
                 "features",
                 "no seat has '" + feature + "': features are " + String.join(", ", FEATURES)));
     }
 
     @Override
     public void getSeat(GetSeatRequest request, StreamObserver<Seat> to) {
-        Replies.send(to, incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())), SeatMessages::seat);
+        Replies.send(to, incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())), SeatProtos::seat);
     }
 
     @Override
@@ -277,94 +279,98 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     @Override
     public void getAvailability(GetAvailabilityRequest request, StreamObserver<Availability> to) {
-        Result<Slot> window = Convert.ordered(request.getStartTime(), request.getEndTime());
+        Result<Slot> window = Convert.orderedSlot(request.getStartTime(), request.getEndTime());
         Replies.send(
                 to,
-                incoming -> window.then(slot -> seats.plan(incoming.read(), new SeatId(request.getSeatId()), slot)),
-                SeatMessages::availability);
+                incoming -> window.then(
+                        slot -> seats.windowAvailability(incoming.read(), new SeatId(request.getSeatId()), slot)),
+                SeatProtos::availability);
     }
 
     @Override
     public void createSeat(CreateSeatRequest request, StreamObserver<Seat> to) {
         List<String> features = request.getFeaturesList();
-        var command = new SeatCommand.AddSeat(
+        var command = new LibraryCommand.AddSeat(
                 request.getBranch(),
                 request.getArea(),
-                features.contains(SeatMessages.POWER),
-                features.contains(SeatMessages.MONITOR),
+                features.contains(SeatProtos.POWER),
+                features.contains(SeatProtos.MONITOR),
                 request.getClosed());
         Replies.send(
                 to,
                 incoming -> features(features)
-                        .then(valid -> seats.add(incoming.call(""), command, ChangeMessages.details(request))),
-                SeatMessages::seat);
+                        .then(valid -> seats.add(incoming.call(""), command, SeatChangeProtos.details(request))),
+                SeatProtos::seat);
     }
 
     @Override
     public void updateSeat(UpdateSeatRequest request, StreamObserver<Seat> to) {
-        SeatCommand.WhenReserved cancelled =
-                request.getCancelReservations() ? SeatCommand.WhenReserved.CANCEL : SeatCommand.WhenReserved.REFUSE;
-        SeatCommand.WhenReserved reserved = request.getMoveReservations() ? SeatCommand.WhenReserved.MOVE : cancelled;
+        LibraryCommand.WhenReserved cancelled = request.getCancelReservations()
+                ? LibraryCommand.WhenReserved.CANCEL
+                : LibraryCommand.WhenReserved.REFUSE;
+        LibraryCommand.WhenReserved reserved =
+                request.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : cancelled;
         Replies.send(
                 to,
-                incoming -> Masks.applied(request)
-                        .flatMap(ChangeMessages::change)
+                incoming -> UpdateMasks.apply(request)
+                        .flatMap(SeatChangeProtos::change)
                         .then(change -> seats.change(
-                                incoming.call("").because(request.getReason()),
+                                incoming.call("").withReason(request.getReason()),
                                 new SeatId(request.getSeatId()),
                                 change,
                                 reserved)),
-                SeatMessages::seat);
+                SeatProtos::seat);
     }
 
     @Override
     public void previewSeatUpdate(UpdateSeatRequest request, StreamObserver<ChangePreview> to) {
         Replies.send(
                 to,
-                incoming -> Masks.applied(request)
-                        .flatMap(ChangeMessages::change)
+                incoming -> UpdateMasks.apply(request)
+                        .flatMap(SeatChangeProtos::change)
                         .then(change -> seats.preview(
                                 incoming.read(),
                                 new SeatId(request.getSeatId()),
                                 change,
                                 request.getMoveReservations())),
-                PreviewMessages::message);
+                ChangePreviewProtos::message);
     }
 
     @Override
     public void endSeatReport(EndSeatReportRequest request, StreamObserver<Seat> to) {
-        var command = new SeatCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
+        var command = new LibraryCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
         Replies.send(
                 to,
-                incoming -> seats.endReport(incoming.call("").because(request.getReason()), command),
-                SeatMessages::seat);
+                incoming -> seats.endReport(incoming.call("").withReason(request.getReason()), command),
+                SeatProtos::seat);
     }
 
     @Override
     public void watchSeats(WatchSeatsRequest request, StreamObserver<SeatsChange> to) {
         var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changes);
-        Replies.begin(
+        Replies.startStream(
                 to,
-                incoming -> known(incoming.read(), request.getBranch())
+                incoming -> requireBranch(incoming.read(), request.getBranch())
                         .thenCompose(result -> result.then(
                                 branch -> notices.listenFromNow(incoming.actor().user(), watcher)
-                                        .thenApply(watcher::by)
+                                        .thenApply(watcher::attach)
                                         .thenCompose(any ->
                                                 feed.watch(branch, result.index(), request.getAfterIndex(), watcher))
-                                        .thenApply(watch -> Result.ok(watcher.by(watch))))));
+                                        .thenApply(watch -> Result.ok(watcher.attach(watch))))));
     }
 
     /** Returns the stored name of a branch that has seats. */
-    private CompletableFuture<Result<String>> known(Call call, String typed) {
+    private CompletableFuture<Result<String>> requireBranch(Call call, String input) {
         return seats.branches(call)
-                .thenApply(all -> all.flatMap(branches -> Result.of(stored(branches, typed), Refusal.BRANCH_UNKNOWN)));
+                .thenApply(all ->
+                        all.flatMap(branches -> Result.of(storedBranchName(branches, input), Refusal.BRANCH_UNKNOWN)));
     }
 
     private static SeatsChange change(SeatFeed.Change change) {
         return SeatsChange.newBuilder()
                 .setIndex(change.index())
                 .setComplete(change.complete())
-                .addAllSeats(change.seats().stream().map(SeatMessages::seat).toList())
+                .addAllSeats(change.seats().stream().map(SeatProtos::seat).toList())
                 .build();
     }
 }

@@ -1,10 +1,10 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.SeatId;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notifies the watchers of a branch when its seats change. Changes in quick succession are coalesced, so that even a
- * rush causes at most one update per {@link #PACE}. All watchers of a branch get the same object, so it is encoded only
- * once. All work runs on the feed's own thread. Thread-safe.
+ * rush causes at most one update per {@link #UPDATE_INTERVAL_MIN}. All watchers of a branch get the same object, so it
+ * is encoded only once. All work runs on the feed's own thread. Thread-safe.
  *
  * <p>An update holds the current state of each changed seat, never a delta. So a watcher can resume on any node with
  * only the index of its last update.
@@ -40,10 +40,10 @@ import org.slf4j.LoggerFactory;
 public final class SeatFeed implements AutoCloseable {
 
     /** The minimum interval between updates. The first change is sent immediately; later changes are coalesced. */
-    static final Duration PACE = Duration.ofMillis(100);
+    static final Duration UPDATE_INTERVAL_MIN = Duration.ofMillis(100);
 
     /** Each watcher up to this number lengthens the interval by a millisecond, because it costs a write per update. */
-    private static final int PACED_WATCHERS_MAX = 400;
+    private static final int DELAYING_WATCHERS_MAX = 400;
 
     /**
      * The delay per watcher is added again each time an update has this many more seats, because nobody can follow
@@ -51,7 +51,7 @@ public final class SeatFeed implements AutoCloseable {
      */
     private static final int SEATS_PER_DELAY = 20;
 
-    private static final Duration PACE_RUSH_MAX = Duration.ofSeconds(1);
+    private static final Duration UPDATE_INTERVAL_MAX = Duration.ofSeconds(1);
 
     /**
      * Under peak load, more watchers than this are split into groups that are updated in turn, so that the updates
@@ -62,53 +62,53 @@ public final class SeatFeed implements AutoCloseable {
     private static final int GROUPS_MAX = 3;
 
     /** With up to this many watchers, a new one causes an immediate update. */
-    private static final int FEW = 20;
+    private static final int IMMEDIATE_UPDATE_WATCHERS_MAX = 20;
 
     /**
      * The update interval when there are no watchers. Changes are still tracked, so that another node's watchers can
      * resume here.
      */
-    private static final Duration PACE_UNWATCHED = Duration.ofSeconds(2);
+    private static final Duration IDLE_UPDATE_INTERVAL = Duration.ofSeconds(2);
 
     /** The number of seat changes kept for watchers that reconnect. A watcher that missed more gets all seats again. */
-    static final int REMEMBERED_MAX = 50_000;
+    static final int RETAINED_CHANGES_MAX = 50_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SeatFeed.class);
 
     private final Gateway gateway;
-    private final ScheduledThreadPoolExecutor thread;
-    private final AtomicBoolean awake = new AtomicBoolean();
-    private final AtomicInteger watchers = new AtomicInteger();
+    private final ScheduledThreadPoolExecutor executor;
+    private final AtomicBoolean isReadScheduled = new AtomicBoolean();
+    private final AtomicInteger watcherCount = new AtomicInteger();
     private final AtomicLong lastReadNanos = new AtomicLong(System.nanoTime());
 
     /** The number of watchers that the last update was sent to. */
-    private volatile int lastRecipients;
+    private volatile int lastRecipientCount;
 
     /** The number of seats in the last update. */
-    private volatile int lastSeats;
+    private volatile int lastSeatCount;
 
     // The watches of each branch. This field and those below are confined to the feed's thread.
     private final Map<String, Set<Watch>> watches = new HashMap<>();
-    private final ArrayDeque<Remembered> remembered = new ArrayDeque<>();
-    private final ArrayDeque<Joining> joining = new ArrayDeque<>();
-    private int rememberedSeats;
-    private Optional<Moment> last = Optional.empty();
-    private long rememberedFrom;
-    private long updates;
-    private long watchesBegun;
+    private final ArrayDeque<RetainedChange> history = new ArrayDeque<>();
+    private final ArrayDeque<PendingWatch> pendingWatches = new ArrayDeque<>();
+    private int historySeatCount;
+    private Optional<Snapshot> lastSnapshot = Optional.empty();
+    private long historyStartIndex;
+    private long updateCount;
+    private long nextWatchNumber;
 
     /** The branches with watchers who had to skip the last update. */
-    private final Set<String> deferred = new HashSet<>();
+    private final Set<String> deferredBranches = new HashSet<>();
 
-    private final Map<Missed, Change> missed = new HashMap<>();
+    private final Map<CatchUpKey, Change> catchUpCache = new HashMap<>();
 
     public SeatFeed(Gateway gateway) {
         this.gateway = gateway;
-        thread = new ScheduledThreadPoolExecutor(1, Threads.named("seat-feed").factory());
-        thread.setRemoveOnCancelPolicy(true);
-        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        gateway.machine().whenChanged(this::changed);
-        changed(); // take a baseline, so that watchers from other nodes can resume
+        executor = new ScheduledThreadPoolExecutor(1, Threads.named("seat-feed").factory());
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        gateway.machine().onStateChanged(this::onStateChanged);
+        onStateChanged(); // take a baseline, so that watchers from other nodes can resume
     }
 
     /**
@@ -122,41 +122,41 @@ public final class SeatFeed implements AutoCloseable {
     /** Receives seat updates. Called on the feed's thread, so it must not block. */
     public interface Watcher {
 
-        /** Returns whether the watcher can take another update. If not, it calls {@link Watch#ready} once it can. */
+        /** Returns whether the watcher can take another update. If not, it calls {@link Watch#resume} once it can. */
         boolean isReady();
 
-        void tell(Change change);
+        void onNotice(Change change);
     }
 
-    private record Moment(Timetable seats, Calendars calendars, long index) {}
+    private record Snapshot(Timetable seats, Calendars calendars, long index) {}
 
-    private record Remembered(long index, List<SeatId> seats) {}
+    private record RetainedChange(long index, List<SeatId> seats) {}
 
     /**
      * The cache key of a catch-up update. After a node fails, many watchers request the same update.
      *
      * @param after the watcher's last index; 0 for all seats
      */
-    private record Missed(String branch, long after) {}
+    private record CatchUpKey(String branch, long after) {}
 
     /** The subscription of one watcher to one branch. */
     public final class Watch implements AutoCloseable {
 
-        private final long number = watchesBegun++;
+        private final long number = nextWatchNumber++;
         private final String branch;
         private final Watcher watcher;
-        private long sentTo;
-        private volatile boolean isBehind;
+        private long sentIndex;
+        private volatile boolean isLagging;
 
         private Watch(String branch, Watcher watcher, long sentTo) {
             this.branch = branch;
             this.watcher = watcher;
-            this.sentTo = sentTo;
+            this.sentIndex = sentTo;
         }
 
         /** Signals that the watcher can take updates again, so that it is sent what it missed. */
-        public void ready() {
-            if (isBehind) { // most watchers have missed nothing
+        public void resume() {
+            if (isLagging) { // most watchers have missed nothing
                 run(this::catchUp);
             }
         }
@@ -164,9 +164,9 @@ public final class SeatFeed implements AutoCloseable {
         @Override
         public void close() {
             run(() -> {
-                Set<Watch> others = watching(branch);
+                Set<Watch> others = watchesOf(branch);
                 if (others.remove(this)) {
-                    watchers.decrementAndGet();
+                    watcherCount.decrementAndGet();
                 }
                 if (others.isEmpty()) {
                     watches.remove(branch);
@@ -175,35 +175,35 @@ public final class SeatFeed implements AutoCloseable {
         }
 
         private void catchUp() {
-            if (isBehind && watcher.isReady()) {
-                tell(since(branch, sentTo));
+            if (isLagging && watcher.isReady()) {
+                deliver(changesSince(branch, sentIndex));
             }
         }
 
         /** Sends the first update, even if it is empty, because it tells the watcher that the watch has begun. */
         private void begin(Change missed) {
-            sentTo = missed.index();
-            watcher.tell(missed);
+            sentIndex = missed.index();
+            watcher.onNotice(missed);
         }
 
-        private void next(Change change) {
+        private void offer(Change change) {
             if (watcher.isReady()) {
-                tell(isBehind ? since(branch, sentTo) : change);
+                deliver(isLagging ? changesSince(branch, sentIndex) : change);
             } else {
-                isBehind = true; // it catches up when it is ready
+                isLagging = true; // it catches up when it is ready
                 catchUp(); // in case it became ready just now
             }
         }
 
         private void skip() {
-            isBehind = true;
+            isLagging = true;
         }
 
-        private void tell(Change change) {
-            sentTo = change.index();
-            isBehind = false;
+        private void deliver(Change change) {
+            sentIndex = change.index();
+            isLagging = false;
             if (change.complete() || !change.seats().isEmpty()) {
-                watcher.tell(change);
+                watcher.onNotice(change);
             }
         }
     }
@@ -218,11 +218,11 @@ public final class SeatFeed implements AutoCloseable {
      */
     public CompletableFuture<Watch> watch(String branch, long minIndex, long after, Watcher watcher) {
         return CompletableFuture.supplyAsync(
-                () -> begin(branch, after, watcher), begin -> thread.execute(() -> join(minIndex, begin)));
+                () -> begin(branch, after, watcher), begin -> executor.execute(() -> join(minIndex, begin)));
     }
 
     /** A new watcher that waits until the feed has reached a log index. */
-    private record Joining(long index, Runnable begin) {}
+    private record PendingWatch(long index, Runnable begin) {}
 
     // With many watchers, a new one waits for the next regular update. Otherwise, each arrival in a rush would cause an
     // update for everybody, and would need its own list of all seats.
@@ -231,44 +231,45 @@ public final class SeatFeed implements AutoCloseable {
             begin.run();
             return;
         }
-        joining.add(new Joining(minIndex, begin));
-        if (watchers.get() + joining.size() > FEW) {
-            changed();
+        pendingWatches.add(new PendingWatch(minIndex, begin));
+        if (watcherCount.get() + pendingWatches.size() > IMMEDIATE_UPDATE_WATCHERS_MAX) {
+            onStateChanged();
         } else {
             readState();
         }
     }
 
     private boolean hasReached(long index) {
-        return last.isPresent() && last.get().index() >= index;
+        return lastSnapshot.isPresent() && lastSnapshot.get().index() >= index;
     }
 
-    private void update(Moment now) {
+    private void update(Snapshot now) {
         advance(now);
-        while (!joining.isEmpty() && hasReached(joining.peek().index())) {
-            joining.remove().begin().run();
+        while (!pendingWatches.isEmpty() && hasReached(pendingWatches.peek().index())) {
+            pendingWatches.remove().begin().run();
         }
     }
 
     private Watch begin(String branch, long after, Watcher watcher) {
         var watch = new Watch(branch, watcher, after);
         watches.computeIfAbsent(branch, name -> new LinkedHashSet<>()).add(watch);
-        watchers.incrementAndGet();
-        watch.begin(since(branch, after));
+        watcherCount.incrementAndGet();
+        watch.begin(changesSince(branch, after));
         return watch;
     }
 
     /** Returns the number of watchers of all branches. */
-    public int watchers() {
-        return watchers.get();
+    public int watcherCount() {
+        return watcherCount.get();
     }
 
     // Schedules a read on the feed's thread. Runs on the main loop, so it must stay cheap.
-    private void changed() {
-        if (awake.compareAndSet(false, true)) {
+    private void onStateChanged() {
+        if (isReadScheduled.compareAndSet(false, true)) {
             try {
                 long sinceRead = System.nanoTime() - lastReadNanos.get();
-                thread.schedule(this::readChanges, paceMillis() * 1_000_000 - sinceRead, TimeUnit.NANOSECONDS);
+                executor.schedule(
+                        this::readChanges, updateIntervalMillis() * 1_000_000 - sinceRead, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("event=seat-feed-is-over");
             }
@@ -276,132 +277,135 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     // Returns the update interval. It grows with the number of watchers, because faster updates would only queue up.
-    private long paceMillis() {
-        return watchers.get() == 0 ? PACE_UNWATCHED.toMillis() : paceMillis(lastRecipients, lastSeats);
+    private long updateIntervalMillis() {
+        return watcherCount.get() == 0
+                ? IDLE_UPDATE_INTERVAL.toMillis()
+                : updateIntervalMillis(lastRecipientCount, lastSeatCount);
     }
 
-    static long paceMillis(int recipients, int seats) {
-        long delay = Math.min(recipients, PACED_WATCHERS_MAX) * (1L + seats / SEATS_PER_DELAY);
-        return Math.min(PACE.toMillis() + delay, PACE_RUSH_MAX.toMillis());
+    static long updateIntervalMillis(int recipients, int seats) {
+        long delay = Math.min(recipients, DELAYING_WATCHERS_MAX) * (1L + seats / SEATS_PER_DELAY);
+        return Math.min(UPDATE_INTERVAL_MIN.toMillis() + delay, UPDATE_INTERVAL_MAX.toMillis());
     }
 
-    private Set<Watch> watching(String branch) {
+    private Set<Watch> watchesOf(String branch) {
         return watches.getOrDefault(branch, new LinkedHashSet<>());
     }
 
     private void readChanges() {
         // The last update may have lengthened the interval after this read was scheduled.
-        long earlyNanos = paceMillis(lastRecipients, lastSeats) * 1_000_000 - (System.nanoTime() - lastReadNanos.get());
+        long earlyNanos = updateIntervalMillis(lastRecipientCount, lastSeatCount) * 1_000_000
+                - (System.nanoTime() - lastReadNanos.get());
         if (earlyNanos > 0) {
-            thread.schedule(this::readChanges, earlyNanos, TimeUnit.NANOSECONDS);
+            executor.schedule(this::readChanges, earlyNanos, TimeUnit.NANOSECONDS);
             return;
         }
         lastReadNanos.set(System.nanoTime());
-        awake.set(false); // reset first, so that later changes trigger another read
+        isReadScheduled.set(false); // reset first, so that later changes trigger another read
         readState();
     }
 
     private void readState() {
         gateway.read(
-                        Call.bySystem("", PACE.multipliedBy(10)).here(0),
-                        state -> new Moment(state.timetable(), state.calendars(), gateway.appliedIndex()))
+                        Call.bySystem("", UPDATE_INTERVAL_MIN.multipliedBy(10)).withLocalRead(0),
+                        state -> new Snapshot(state.timetable(), state.calendars(), gateway.appliedIndex()))
                 .thenAccept(result -> {
                     switch (result) {
-                        case Result.Ok<Moment>(Moment moment, var ignored) -> run(() -> update(moment));
-                        case Result.Failed<Moment> busy -> changed(); // retry: the next read sees all changes
+                        case Result.Ok<Snapshot>(Snapshot snapshot, var ignored) -> run(() -> update(snapshot));
+                        case Result.Failed<Snapshot> busy -> onStateChanged(); // retry: the next read sees all changes
                     }
                 });
     }
 
     /** Records the changes since the previous read of the state, and sends them to the watchers. */
-    private void advance(Moment now) {
-        if (last.isEmpty()) {
-            last = Optional.of(now);
-            rememberedFrom = now.index();
+    private void advance(Snapshot now) {
+        if (lastSnapshot.isEmpty()) {
+            lastSnapshot = Optional.of(now);
+            historyStartIndex = now.index();
             return;
         }
         Map<String, List<SeatSchedule>> byBranch = new HashMap<>();
-        deferred.forEach(branch -> byBranch.put(branch, new ArrayList<>()));
-        deferred.clear();
-        if (now.index() > last.get().index()) {
-            Moment before = last.get();
+        deferredBranches.forEach(branch -> byBranch.put(branch, new ArrayList<>()));
+        deferredBranches.clear();
+        if (now.index() > lastSnapshot.get().index()) {
+            Snapshot before = lastSnapshot.get();
             List<SeatSchedule> changed = now.seats().changedSince(before.seats());
-            last = Optional.of(now);
-            missed.clear();
+            lastSnapshot = Optional.of(now);
+            catchUpCache.clear();
             // Record invisible changes too: a watcher from another node may have seen an intermediate state.
-            remember(now.index(), changed);
-            visible(changed, before)
+            addToHistory(now.index(), changed);
+            visiblyChanged(changed, before)
                     .forEach(seat -> byBranch.computeIfAbsent(seat.seat().branch(), name -> new ArrayList<>())
                             .add(seat));
         }
-        updates += 1;
-        lastRecipients = byBranch.keySet().stream()
-                .mapToInt(branch -> watching(branch).size())
+        updateCount += 1;
+        lastRecipientCount = byBranch.keySet().stream()
+                .mapToInt(branch -> watchesOf(branch).size())
                 .sum();
-        lastSeats = byBranch.values().stream().mapToInt(List::size).sum();
-        byBranch.forEach(
-                (branch, seats) -> send(branch, new Change(last.orElseThrow().index(), false, views(seats))));
+        lastSeatCount = byBranch.values().stream().mapToInt(List::size).sum();
+        byBranch.forEach((branch, seats) ->
+                send(branch, new Change(lastSnapshot.orElseThrow().index(), false, views(seats))));
     }
 
     private void send(String branch, Change change) {
         int groups = change.seats().size() < SEATS_PER_DELAY
                 ? 1
-                : Math.min(Math.ceilDiv(watching(branch).size(), GROUP_WATCHERS_MAX), GROUPS_MAX);
-        for (Watch watch : watching(branch)) {
-            if ((watch.number + updates) % groups == 0) {
-                watch.next(change);
+                : Math.min(Math.ceilDiv(watchesOf(branch).size(), GROUP_WATCHERS_MAX), GROUPS_MAX);
+        for (Watch watch : watchesOf(branch)) {
+            if ((watch.number + updateCount) % groups == 0) {
+                watch.offer(change);
             } else {
                 watch.skip();
             }
         }
         if (groups > 1) {
-            deferred.add(branch);
-            changed(); // the others need their turn even if nothing else changes
+            deferredBranches.add(branch);
+            onStateChanged(); // the others need their turn even if nothing else changes
         }
     }
 
     // Returns the watched seats whose visible data changed. Under peak load, most new reservations are too far ahead
     // to be shown.
-    private List<SeatSchedule> visible(List<SeatSchedule> changed, Moment before) {
-        var views = new SeatViews(gateway.now(), last.orElseThrow().calendars());
+    private List<SeatSchedule> visiblyChanged(List<SeatSchedule> changed, Snapshot before) {
+        var views = new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars());
         return changed.stream()
                 .filter(seat -> watches.containsKey(seat.seat().branch()))
                 .filter(seat -> !before.seats()
                         .seat(seat.seat().id())
-                        .map(old -> views.timed(List.of(old)))
-                        .equals(Optional.of(views.timed(List.of(seat)))))
+                        .map(old -> views.withTimes(List.of(old)))
+                        .equals(Optional.of(views.withTimes(List.of(seat)))))
                 .toList();
     }
 
-    private void remember(long index, List<SeatSchedule> changed) {
+    private void addToHistory(long index, List<SeatSchedule> changed) {
         if (changed.isEmpty()) {
             return;
         }
-        remembered.add(new Remembered(
+        history.add(new RetainedChange(
                 index, changed.stream().map(SeatSchedule::seat).map(Seat::id).toList()));
-        rememberedSeats += changed.size();
-        while (rememberedSeats > REMEMBERED_MAX) {
-            Remembered oldest = remembered.remove();
-            rememberedSeats -= oldest.seats().size();
-            rememberedFrom = oldest.index();
+        historySeatCount += changed.size();
+        while (historySeatCount > RETAINED_CHANGES_MAX) {
+            RetainedChange oldest = history.remove();
+            historySeatCount -= oldest.seats().size();
+            historyStartIndex = oldest.index();
         }
     }
 
-    private Change since(String branch, long after) {
+    private Change changesSince(String branch, long after) {
         // An index ahead of this node's must predate a restore, so send all seats.
         boolean complete = after <= 0
-                || after < rememberedFrom
-                || after > last.orElseThrow().index();
-        return missed.computeIfAbsent(new Missed(branch, complete ? 0 : after), this::since);
+                || after < historyStartIndex
+                || after > lastSnapshot.orElseThrow().index();
+        return catchUpCache.computeIfAbsent(new CatchUpKey(branch, complete ? 0 : after), this::changesSince);
     }
 
-    private Change since(Missed wanted) {
-        Moment now = last.orElseThrow();
-        boolean complete = wanted.after() == 0;
+    private Change changesSince(CatchUpKey key) {
+        Snapshot now = lastSnapshot.orElseThrow();
+        boolean complete = key.after() == 0;
         List<SeatSchedule> seats = complete
                 ? now.seats().seats()
-                : remembered.stream()
-                        .filter(each -> each.index() > wanted.after())
+                : history.stream()
+                        .filter(each -> each.index() > key.after())
                         .flatMap(each -> each.seats().stream())
                         .distinct()
                         .sorted()
@@ -411,19 +415,19 @@ public final class SeatFeed implements AutoCloseable {
                 now.index(),
                 complete,
                 views(seats.stream()
-                        .filter(seat -> seat.seat().branch().equals(wanted.branch()))
+                        .filter(seat -> seat.seat().branch().equals(key.branch()))
                         // Keep retired seats in incremental updates, so that watchers learn of their removal.
                         .filter(seat -> !complete || !seat.seat().details().retired())
                         .toList()));
     }
 
     private List<Seats.SeatView> views(List<SeatSchedule> seats) {
-        return new SeatViews(gateway.now(), last.orElseThrow().calendars()).timed(seats);
+        return new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars()).withTimes(seats);
     }
 
     private void run(Runnable work) {
         try {
-            thread.execute(work);
+            executor.execute(work);
         } catch (RejectedExecutionException e) {
             LOG.debug("event=seat-feed-is-over");
         }
@@ -431,6 +435,6 @@ public final class SeatFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 public sealed interface SeatList {
 
     /** The matching seats, ordered by id. */
-    record Found(List<Seats.SeatView> seats) implements SeatList {}
+    record Matches(List<Seats.SeatView> seats) implements SeatList {}
 
     /** The branches, ordered by name. */
     record Branches(List<Seats.Branch> branches) implements SeatList {}

@@ -1,12 +1,12 @@
 package dlsms.feature.seats;
 
 import dlsms.core.codec.SeatCodec;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.integration.cache.Codec;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.integration.cache.AnswerCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -27,9 +27,9 @@ import java.util.Optional;
  * <p>The layout, with sizes in bytes: format (1), kind (1). For seats: the number of areas (4), each with branch and
  * name; the number of seats (4), each with id (4), area (4), flags (1), status (1), label and, if the flags say so,
  * details (length (2), then as in the log) and times. Times: held (1), until (8), count (1), each with start (8), end
- * (8) and reason (1), then moreFrom (8). For branches: count (4), each with name and three numbers (4 each).
+ * (8) and reason (1), then moreTakenFrom (8). For branches: count (4), each with name and three numbers (4 each).
  */
-public final class SeatListCodec implements Codec<SeatList> {
+public final class SeatListCodec implements AnswerCodec<SeatList> {
 
     /** The format version. Change it whenever the layout changes, because nodes of different releases share Redis. */
     private static final byte FORMAT = 6;
@@ -45,7 +45,7 @@ public final class SeatListCodec implements Codec<SeatList> {
     private static final int DETAILS = 32;
 
     /** The encoding of an absent time. */
-    private static final long NEVER = Long.MIN_VALUE;
+    private static final long NO_TIME = Long.MIN_VALUE;
 
     private static final long LIST_HEAP_BYTES = 64;
     private static final long SEAT_HEAP_BYTES = 96;
@@ -61,7 +61,7 @@ public final class SeatListCodec implements Codec<SeatList> {
         try (var out = new DataOutputStream(bytes)) {
             out.writeByte(FORMAT);
             switch (list) {
-                case SeatList.Found(List<Seats.SeatView> seats) -> writeSeats(seats, out);
+                case SeatList.Matches(List<Seats.SeatView> seats) -> writeSeats(seats, out);
                 case SeatList.Branches(List<Seats.Branch> branches) -> writeBranches(branches, out);
             }
         } catch (IOException e) {
@@ -86,7 +86,7 @@ public final class SeatListCodec implements Codec<SeatList> {
             out.writeByte(flags(view));
             out.writeByte(view.status().ordinal());
             out.writeUTF(view.seat().label());
-            if (!view.seat().details().equals(SeatDetails.USUAL)) {
+            if (!view.seat().details().equals(SeatDetails.DEFAULT)) {
                 writeDetails(view.seat().details(), out);
             }
             if (view.times().isPresent()) {
@@ -96,30 +96,30 @@ public final class SeatListCodec implements Codec<SeatList> {
     }
 
     private static void writeDetails(SeatDetails details, DataOutputStream out) throws IOException {
-        byte[] bytes = SeatCodec.bytes(details);
+        byte[] bytes = SeatCodec.encodeDetails(details);
         out.writeShort(bytes.length);
         out.write(bytes);
     }
 
     private static SeatDetails readDetails(DataInputStream in) throws IOException {
         byte[] bytes = in.readNBytes(in.readUnsignedShort());
-        return SeatCodec.details(bytes);
+        return SeatCodec.decodeDetails(bytes);
     }
 
     private static void writeTimes(SeatTimes times, DataOutputStream out) throws IOException {
-        out.writeBoolean(times.held());
-        writeMoment(times.until(), out);
+        out.writeBoolean(times.isHeld());
+        writeInstant(times.freeUntil(), out);
         out.writeByte(times.taken().size());
-        for (SeatTimes.Taken taken : times.taken()) {
-            writeMoment(Optional.of(taken.slot().start()), out);
-            writeMoment(Optional.of(taken.slot().end()), out);
-            out.writeByte(taken.why().ordinal());
+        for (SeatTimes.TakenPeriod taken : times.taken()) {
+            writeInstant(Optional.of(taken.slot().start()), out);
+            writeInstant(Optional.of(taken.slot().end()), out);
+            out.writeByte(taken.reason().ordinal());
         }
-        writeMoment(times.moreFrom(), out);
+        writeInstant(times.moreTakenFrom(), out);
     }
 
-    private static void writeMoment(Optional<Instant> moment, DataOutputStream out) throws IOException {
-        out.writeLong(moment.map(Micros::of).orElse(NEVER));
+    private static void writeInstant(Optional<Instant> moment, DataOutputStream out) throws IOException {
+        out.writeLong(moment.map(Micros::of).orElse(NO_TIME));
     }
 
     private static Area area(Seats.SeatView view) {
@@ -133,7 +133,7 @@ public final class SeatListCodec implements Codec<SeatList> {
                 | (seat.maintenance() ? MAINTENANCE : 0)
                 | (view.available() ? AVAILABLE : 0)
                 | (view.times().isPresent() ? TIMES : 0)
-                | (seat.details().equals(SeatDetails.USUAL) ? 0 : DETAILS);
+                | (seat.details().equals(SeatDetails.DEFAULT) ? 0 : DETAILS);
     }
 
     private static void writeBranches(List<Seats.Branch> branches, DataOutputStream out) throws IOException {
@@ -167,11 +167,11 @@ public final class SeatListCodec implements Codec<SeatList> {
     // Decodes a seat list. Although a node signed the bytes, their counts are not trusted for preallocation.
     private static SeatList readSeats(DataInputStream in) throws IOException {
         var areas = new ArrayList<Area>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             areas.add(new Area(in.readUTF(), in.readUTF()));
         }
         var views = new ArrayList<Seats.SeatView>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             var id = new SeatId(in.readInt());
             Area area = areas.get(in.readInt());
             int flags = in.readByte();
@@ -184,31 +184,31 @@ public final class SeatListCodec implements Codec<SeatList> {
                     (flags & MONITOR) != 0,
                     (flags & MAINTENANCE) != 0,
                     in.readUTF(),
-                    (flags & DETAILS) != 0 ? readDetails(in) : SeatDetails.USUAL);
+                    (flags & DETAILS) != 0 ? readDetails(in) : SeatDetails.DEFAULT);
             Optional<SeatTimes> times = (flags & TIMES) != 0 ? Optional.of(readTimes(in)) : Optional.empty();
             views.add(new Seats.SeatView(seat, status, (flags & AVAILABLE) != 0, times));
         }
-        return new SeatList.Found(List.copyOf(views));
+        return new SeatList.Matches(List.copyOf(views));
     }
 
     private static SeatTimes readTimes(DataInputStream in) throws IOException {
         boolean held = in.readBoolean();
-        Optional<Instant> until = readMoment(in);
-        var taken = new ArrayList<SeatTimes.Taken>();
-        for (int left = in.readByte(); left > 0; left--) {
+        Optional<Instant> until = readInstant(in);
+        var taken = new ArrayList<SeatTimes.TakenPeriod>();
+        for (int remaining = in.readByte(); remaining > 0; remaining--) {
             var slot = new Slot(Micros.toInstant(in.readLong()), Micros.toInstant(in.readLong()));
-            taken.add(new SeatTimes.Taken(slot, SeatTimes.Why.values()[in.readByte()]));
+            taken.add(new SeatTimes.TakenPeriod(slot, SeatTimes.Reason.values()[in.readByte()]));
         }
-        return new SeatTimes(held, until, List.copyOf(taken), readMoment(in));
+        return new SeatTimes(held, until, List.copyOf(taken), readInstant(in));
     }
 
-    private static Optional<Instant> readMoment(DataInputStream in) throws IOException {
-        return Optional.of(in.readLong()).filter(micros -> micros != NEVER).map(Micros::toInstant);
+    private static Optional<Instant> readInstant(DataInputStream in) throws IOException {
+        return Optional.of(in.readLong()).filter(micros -> micros != NO_TIME).map(Micros::toInstant);
     }
 
     private static SeatList readBranches(DataInputStream in) throws IOException {
         var branches = new ArrayList<Seats.Branch>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             branches.add(new Seats.Branch(in.readUTF(), in.readInt(), in.readInt(), in.readInt()));
         }
         return new SeatList.Branches(List.copyOf(branches));
@@ -218,7 +218,7 @@ public final class SeatListCodec implements Codec<SeatList> {
     public long heapBytes(SeatList list) {
         return LIST_HEAP_BYTES
                 + switch (list) {
-                    case SeatList.Found(List<Seats.SeatView> seats) ->
+                    case SeatList.Matches(List<Seats.SeatView> seats) ->
                         seats.stream().mapToLong(SeatListCodec::heapBytes).sum();
                     case SeatList.Branches(List<Seats.Branch> branches) -> branches.size() * BRANCH_HEAP_BYTES;
                 };

@@ -1,8 +1,8 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Timetable;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheKey;
 import dlsms.integration.cache.CachedAnswer;
@@ -18,33 +18,33 @@ import java.util.concurrent.Executor;
 
 /**
  * Answers queries about many seats, from the cache or from the state. A read first waits until this node's state is as
- * fresh as the caller requires. Then the main loop takes a {@link Moment} of the state, and other threads look up or
+ * fresh as the caller requires. Then the main loop takes a {@link Snapshot} of the state, and other threads look up or
  * compute the answer for it. Thread-safe.
  */
 final class SeatLists {
 
     /** With more seats than this, a list is computed on a separate thread, to keep the I/O thread free. */
-    private static final int ON_IO_MAX = 200;
+    private static final int INLINE_SEATS_MAX = 200;
 
     /**
      * The minimum interval between computations of the same long list. Callers with enough time wait for the end of the
      * interval and share the next result, which leaves processor time for reservations.
      */
-    static final int PAUSE_MILLIS = 250;
+    static final int COOLDOWN_MILLIS = 250;
 
     /** The timeout of a shared read. A caller can share the read only with this much time left after the delay. */
     private static final Duration SHARED_READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final Gateway gateway;
     private final AnswerCache<SeatList> cache;
-    private final Executor afterPause;
-    private final ConcurrentHashMap<SeatQuery, Pause> pauses = new ConcurrentHashMap<>();
+    private final Executor delayedExecutor;
+    private final ConcurrentHashMap<SeatQuery, Cooldown> cooldowns = new ConcurrentHashMap<>();
 
-    /** @param afterPause runs each task after a delay of {@link #PAUSE_MILLIS} */
-    SeatLists(Gateway gateway, AnswerCache<SeatList> cache, Executor afterPause) {
+    /** @param delayedExecutor runs each task after a delay of {@link #COOLDOWN_MILLIS} */
+    SeatLists(Gateway gateway, AnswerCache<SeatList> cache, Executor delayedExecutor) {
         this.gateway = gateway;
         this.cache = cache;
-        this.afterPause = afterPause;
+        this.delayedExecutor = delayedExecutor;
     }
 
     /**
@@ -52,41 +52,44 @@ final class SeatLists {
      *
      * @param cluster the cluster's id; without it, the answer is not cached
      */
-    private record Moment(SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {}
+    private record Snapshot(
+            SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {}
 
-    CompletableFuture<Result<SeatList>> ask(Call call, SeatQuery query) {
-        Pause pause = pauses.get(query);
-        Duration left = call.timeout().minusMillis(PAUSE_MILLIS);
-        return pause == null || !left.isPositive() ? askNow(call, query) : pause.next(call.within(left), query);
+    CompletableFuture<Result<SeatList>> query(Call call, SeatQuery query) {
+        Cooldown cooldown = cooldowns.get(query);
+        Duration remaining = call.timeout().minusMillis(COOLDOWN_MILLIS);
+        return cooldown == null || !remaining.isPositive()
+                ? queryNow(call, query)
+                : cooldown.queryAfter(call.withTimeout(remaining), query);
     }
 
     /**
      * The delay before a list may be recomputed. Waiting callers with the same freshness requirement share one read.
      */
-    private final class Pause {
+    private final class Cooldown {
 
-        private final CompletableFuture<Void> over = new CompletableFuture<>();
+        private final CompletableFuture<Void> elapsed = new CompletableFuture<>();
         private final Map<Call.Freshness, CompletableFuture<Result<SeatList>>> answers = new ConcurrentHashMap<>();
 
-        CompletableFuture<Result<SeatList>> next(Call call, SeatQuery query) {
+        CompletableFuture<Result<SeatList>> queryAfter(Call call, SeatQuery query) {
             if (call.timeout().compareTo(SHARED_READ_TIMEOUT) < 0) {
-                return over.thenCompose(now -> askNow(call, query)); // a shared read may take too long
+                return elapsed.thenCompose(now -> queryNow(call, query)); // a shared read may take too long
             }
             var any = new Call(call.actor(), "", SHARED_READ_TIMEOUT, call.freshness());
-            return answers.computeIfAbsent(call.freshness(), fresh -> over.thenCompose(now -> askNow(any, query)));
+            return answers.computeIfAbsent(call.freshness(), fresh -> elapsed.thenCompose(now -> queryNow(any, query)));
         }
     }
 
-    private CompletableFuture<Result<SeatList>> askNow(Call call, SeatQuery query) {
-        return gateway.read(call, state -> moment(state, query))
-                .thenCompose(result -> result.then(moment ->
-                        answer(moment, query).thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
+    private CompletableFuture<Result<SeatList>> queryNow(Call call, SeatQuery query) {
+        return gateway.read(call, state -> snapshot(state, query))
+                .thenCompose(result -> result.then(snapshot ->
+                        answer(snapshot, query).thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
     }
 
     /** Captures the state for a query. Runs on the main loop. */
-    private Moment moment(SeatState state, SeatQuery asked) {
-        SeatQuery query = asked.with(state.places());
-        return new Moment(
+    private Snapshot snapshot(LibraryState state, SeatQuery original) {
+        SeatQuery query = original.withStoredNames(state.places());
+        return new Snapshot(
                 query,
                 state.timetable(),
                 query.version(gateway.machine()),
@@ -94,32 +97,34 @@ final class SeatLists {
                 state.cluster().map(Cluster::id));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> answer(Moment moment, SeatQuery asked) {
-        SeatQuery query = moment.query();
-        if (!query.keepable()) {
-            return make(moment, asked);
+    private CompletableFuture<CachedAnswer<SeatList>> answer(Snapshot snapshot, SeatQuery original) {
+        SeatQuery query = snapshot.query();
+        if (!query.isCacheable()) {
+            return compute(snapshot, original);
         }
-        return moment.cluster()
-                .map(id -> new CacheKey(id, query.scope(), moment.version(), query.text()))
-                .map(key -> gateway.onIo(cache.answer(key, moment.views().now(), () -> make(moment, asked))))
-                .orElseGet(() -> make(moment, asked));
+        return snapshot.cluster()
+                .map(id -> new CacheKey(id, query.scope(), snapshot.version(), query.text()))
+                .map(key ->
+                        gateway.onIoThread(cache.get(key, snapshot.views().now(), () -> compute(snapshot, original))))
+                .orElseGet(() -> compute(snapshot, original));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> make(Moment moment, SeatQuery asked) {
-        SeatQuery query = moment.query();
-        if (moment.seats().size() <= ON_IO_MAX) {
-            return CompletableFuture.completedFuture(query.answer(moment.seats(), moment.views(), moment.version()));
+    private CompletableFuture<CachedAnswer<SeatList>> compute(Snapshot snapshot, SeatQuery original) {
+        SeatQuery query = snapshot.query();
+        if (snapshot.seats().size() <= INLINE_SEATS_MAX) {
+            return CompletableFuture.completedFuture(
+                    query.answer(snapshot.seats(), snapshot.views(), snapshot.version()));
         }
-        pauses.computeIfAbsent(asked, this::pause);
-        return gateway.runAsync(() -> query.answer(moment.seats(), moment.views(), moment.version()));
+        cooldowns.computeIfAbsent(original, this::startCooldown);
+        return gateway.runAsync(() -> query.answer(snapshot.seats(), snapshot.views(), snapshot.version()));
     }
 
-    private Pause pause(SeatQuery asked) {
-        var pause = new Pause();
-        afterPause.execute(() -> {
-            pauses.remove(asked);
-            pause.over.complete(null);
+    private Cooldown startCooldown(SeatQuery original) {
+        var cooldown = new Cooldown();
+        delayedExecutor.execute(() -> {
+            cooldowns.remove(original);
+            cooldown.elapsed.complete(null);
         });
-        return pause;
+        return cooldown;
     }
 }

@@ -1,10 +1,10 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.state.PlaceNames;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.state.PlaceNames;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.integration.cache.CacheKey;
 import dlsms.integration.cache.CachedAnswer;
 import java.net.URLEncoder;
@@ -19,16 +19,16 @@ sealed interface SeatQuery {
 
     /**
      * @param window the period to check; empty for now
-     * @param times whether the answer includes each seat's {@link SeatTimes}
+     * @param includesTimes whether the answer includes each seat's {@link SeatTimes}
      */
-    record Find(Seats.Filter filter, Optional<Slot> window, boolean times) implements SeatQuery {}
+    record Find(Seats.Filter filter, Optional<Slot> window, boolean includesTimes) implements SeatQuery {}
 
     record Branches() implements SeatQuery {}
 
     /** Returns the query with place names in their stored spelling. The original system's queries match exactly. */
-    default SeatQuery with(PlaceNames names) {
-        return this instanceof Find find && find.times()
-                ? new Find(find.filter().with(names), find.window(), true)
+    default SeatQuery withStoredNames(PlaceNames names) {
+        return this instanceof Find find && find.includesTimes()
+                ? new Find(find.filter().withStoredNames(names), find.window(), true)
                 : this;
     }
 
@@ -36,13 +36,13 @@ sealed interface SeatQuery {
     default String scope() {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
-                filter.branch().isEmpty() ? CacheKey.ALL : CacheKey.branch(filter.branch());
-            case Branches all -> CacheKey.CATALOGUE;
+                filter.branch().isEmpty() ? CacheKey.ALL_SCOPE : CacheKey.branchScope(filter.branch());
+            case Branches all -> CacheKey.CATALOGUE_SCOPE;
         };
     }
 
     /** Returns the index of the last log entry that invalidated the answer. Must be called on the main loop. */
-    default long version(SeatMachine machine) {
+    default long version(LibraryMachine machine) {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
                 filter.branch().isEmpty() ? machine.version() : machine.version(filter.branch());
@@ -51,7 +51,7 @@ sealed interface SeatQuery {
     }
 
     /** Returns whether the answer may be cached. */
-    default boolean keepable() {
+    default boolean isCacheable() {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
                 filter.branch().length() <= TEXT_CHARS_MAX && filter.area().length() <= TEXT_CHARS_MAX;
@@ -77,7 +77,7 @@ sealed interface SeatQuery {
     }
 
     private static String text(Seats.Filter filter) {
-        return "seats?branch=" + encoded(filter.branch()) + "&area=" + encoded(filter.area()) + "&power="
+        return "seats?branch=" + urlEncode(filter.branch()) + "&area=" + urlEncode(filter.area()) + "&power="
                 + text(filter.power()) + "&monitor=" + text(filter.monitor()) + "&free=" + filter.availableOnly()
                 + (filter.features().isEmpty() ? "" : "&features=" + filter.features())
                 + (filter.retired() ? "&retired" : "");
@@ -91,7 +91,7 @@ sealed interface SeatQuery {
         return wanted.map(value -> Boolean.toString(value)).orElse("any");
     }
 
-    private static String encoded(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

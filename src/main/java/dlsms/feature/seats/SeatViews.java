@@ -1,12 +1,12 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.Holding;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatOccupancy;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Slot;
 import dlsms.integration.cache.CachedAnswer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,12 +19,12 @@ import java.util.TreeMap;
 record SeatViews(Instant now, Calendars calendars) {
 
     /** Returns the current views of the seats, including their {@link SeatTimes}. */
-    List<Seats.SeatView> timed(List<SeatSchedule> seats) {
-        var open = new Openings(calendars, now, Optional.empty());
+    List<Seats.SeatView> withTimes(List<SeatSchedule> seats) {
+        var open = new OpeningHoursCheck(calendars, now, Optional.empty());
         return seats.stream()
                 .map(seat -> view(
                         seat,
-                        seat.held(now),
+                        seat.occupancyAt(now),
                         Optional.empty(),
                         Optional.of(SeatTimes.of(seat, now, Optional.empty())),
                         open.isOpen(seat.seat())))
@@ -32,13 +32,18 @@ record SeatViews(Instant now, Calendars calendars) {
     }
 
     private Seats.SeatView view(
-            SeatSchedule schedule, Holding held, Optional<Slot> window, Optional<SeatTimes> times, boolean open) {
+            SeatSchedule schedule,
+            SeatOccupancy holding,
+            Optional<Slot> window,
+            Optional<SeatTimes> times,
+            boolean open) {
         Seat seat = schedule.seat();
-        boolean taken = window.map(schedule::isTaken).orElseGet(() -> held.by().isPresent() || schedule.isBlocked(now));
-        return new Seats.SeatView(seat, status(schedule, held), open && !taken && !seat.maintenance(), times);
+        boolean taken = window.map(schedule::isTaken)
+                .orElseGet(() -> holding.reservation().isPresent() || schedule.isUnavailable(now));
+        return new Seats.SeatView(seat, status(schedule, holding), open && !taken && !seat.maintenance(), times);
     }
 
-    private Seats.Status status(SeatSchedule schedule, Holding held) {
+    private Seats.Status status(SeatSchedule schedule, SeatOccupancy holding) {
         Seat seat = schedule.seat();
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
             boolean isClosedByStaff = seat.maintenance()
@@ -46,7 +51,7 @@ record SeatViews(Instant now, Calendars calendars) {
                             .anyMatch(closing -> closing.slot().contains(now));
             return isClosedByStaff ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
         }
-        boolean occupied = held.by()
+        boolean occupied = holding.reservation()
                 .filter(reservation -> reservation.status() == Reservation.Status.CHECKED_IN)
                 .isPresent();
         return occupied || SeatTimes.isUsedEarly(schedule, now) ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
@@ -59,27 +64,27 @@ record SeatViews(Instant now, Calendars calendars) {
         var found = new ArrayList<Seats.SeatView>();
         Instant from = Instant.MIN;
         Instant until = Instant.MAX;
-        var open = new Openings(calendars, now, query.window());
+        var open = new OpeningHoursCheck(calendars, now, query.window());
         for (SeatSchedule seat : all.seats()) {
-            if (!query.filter().fits(seat.seat())) {
+            if (!query.filter().matches(seat.seat())) {
                 continue;
             }
-            Holding held = seat.held(now);
-            Slot unchanged = held.unchanged();
+            SeatOccupancy holding = seat.occupancyAt(now);
+            Slot unchanged = holding.period();
             from = unchanged.start().isAfter(from) ? unchanged.start() : from;
             until = unchanged.end().isBefore(until) ? unchanged.end() : until;
             Optional<SeatTimes> times =
-                    query.times() ? Optional.of(SeatTimes.of(seat, now, query.window())) : Optional.empty();
-            Seats.SeatView view = view(seat, held, query.window(), times, open.isOpen(seat.seat()));
+                    query.includesTimes() ? Optional.of(SeatTimes.of(seat, now, query.window())) : Optional.empty();
+            Seats.SeatView view = view(seat, holding, query.window(), times, open.isOpen(seat.seat()));
             if (view.available() || !query.filter().availableOnly()) {
                 found.add(view);
             }
         }
-        if (open.until().isBefore(until)) {
+        if (open.nextChange().isBefore(until)) {
             from = now;
-            until = open.until();
+            until = open.nextChange();
         }
-        return new CachedAnswer<>(new SeatList.Found(List.copyOf(found)), version, from, until);
+        return new CachedAnswer<>(new SeatList.Matches(List.copyOf(found)), version, from, until);
     }
 
     /** Returns all branches, ordered by name. The answer is valid until a seat is added. */
@@ -91,7 +96,7 @@ record SeatViews(Instant now, Calendars calendars) {
                 continue;
             }
             var before = branches.getOrDefault(seat.branch(), new Seats.Branch(seat.branch(), 0, 0, 0));
-            branches.put(seat.branch(), before.and(seat));
+            branches.put(seat.branch(), before.plus(seat));
         }
         var found = new SeatList.Branches(List.copyOf(branches.values()));
         return new CachedAnswer<>(found, version, Instant.MIN, Instant.MAX);

@@ -1,25 +1,25 @@
 package dlsms.feature.seats;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceNames;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TextRule;
 import dlsms.core.rules.BookingRuleChecks;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.PlaceNames;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.TextRule;
 import dlsms.feature.settings.ChangePreview;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.service.Call;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 public final class Seats {
 
     /** How far ahead to search for the next time at which a seat is free. */
-    private static final Duration PLAN_AHEAD = Duration.ofDays(100);
+    private static final Duration NEXT_FREE_SEARCH_MAX = Duration.ofDays(100);
 
     private static final Duration LABEL_TIMEOUT = Duration.ofSeconds(5);
 
@@ -51,7 +51,7 @@ public final class Seats {
     /** @param cache the cache for lists of seats */
     public Seats(Gateway gateway, AnswerCache<SeatList> cache) {
         this.gateway = gateway;
-        this.lists = new SeatLists(gateway, cache, gateway.later(SeatLists.PAUSE_MILLIS));
+        this.lists = new SeatLists(gateway, cache, gateway.delayedExecutor(SeatLists.COOLDOWN_MILLIS));
     }
 
     /**
@@ -70,7 +70,7 @@ public final class Seats {
             List<SeatFeature> features,
             boolean retired) {
 
-        Filter with(PlaceNames names) {
+        Filter withStoredNames(PlaceNames names) {
             return new Filter(
                     branch.isEmpty() ? "" : names.branch(branch),
                     area.isEmpty() ? "" : names.area(area),
@@ -81,7 +81,7 @@ public final class Seats {
                     retired);
         }
 
-        boolean fits(Seat seat) {
+        boolean matches(Seat seat) {
             return (branch.isEmpty() || branch.equals(seat.branch()))
                     && (area.isEmpty() || area.equals(seat.area()))
                     && power.map(wanted -> wanted == seat.power()).orElse(true)
@@ -119,7 +119,7 @@ public final class Seats {
     /** A branch with its seat counts. */
     public record Branch(String name, int seats, int withPower, int withMonitor) {
 
-        public Branch and(Seat seat) {
+        public Branch plus(Seat seat) {
             return new Branch(
                     name, seats + 1, withPower + (seat.power() ? 1 : 0), withMonitor + (seat.monitor() ? 1 : 0));
         }
@@ -139,66 +139,67 @@ public final class Seats {
      *
      * @param window the period to check; if empty, availability refers to now
      */
-    public CompletableFuture<Result<List<SeatView>>> timed(Call call, Filter filter, Optional<Slot> window) {
+    public CompletableFuture<Result<List<SeatView>>> findWithTimes(Call call, Filter filter, Optional<Slot> window) {
         var found = new SeatQuery.Find(filter, window, true);
-        return window.map(asked -> reservable(call, new Scope(filter.branch(), filter.area()), asked)
-                        .thenCompose(fine -> fine.then(reservable -> find(call, found))))
+        return window.map(requested -> requireReservable(call, new Scope(filter.branch(), filter.area()), requested)
+                        .thenCompose(valid -> valid.then(reservable -> find(call, found))))
                 .orElseGet(() -> find(call, found));
     }
 
     // Refuses a window that the user could never reserve, so that no seat appears free for it.
-    private CompletableFuture<Result<Slot>> reservable(Call call, Scope scope, Slot window) {
-        return gateway.read(call, state -> refused(state, call.actor(), scope, window))
-                .thenApply(result -> result.flatMap(refused -> unless(refused, () -> window)));
+    private CompletableFuture<Result<Slot>> requireReservable(Call call, Scope scope, Slot window) {
+        return gateway.read(call, state -> checkWindow(state, call.actor(), scope, window))
+                .thenApply(result -> result.flatMap(refused -> unlessRefused(refused, () -> window)));
     }
 
-    private static <T> Result<T> unless(Optional<Outcome.Rejected> refused, Supplier<T> answer) {
+    private static <T> Result<T> unlessRefused(Optional<Outcome.Rejected> refused, Supplier<T> answer) {
         return refused.<Result<T>>map(why -> Result.failed(new Failure.Rejected(why)))
                 .orElseGet(() -> Result.ok(answer.get()));
     }
 
-    private Optional<Outcome.Rejected> refused(SeatState state, Actor actor, Scope typed, Slot window) {
-        Optional<Scope> place = state.places().find(typed);
+    private Optional<Outcome.Rejected> checkWindow(LibraryState state, Actor actor, Scope input, Slot window) {
+        Optional<Scope> place = state.places().find(input);
         Instant now = gateway.now();
         return gateway.machine()
                 .policy()
-                .refuses(window, state.calendars().at(place.orElse(typed)), now)
-                .or(() -> actor.staff()
+                .check(window, state.calendars().at(place.orElse(input)), now)
+                .or(() -> actor.isStaff()
                         ? Optional.empty()
-                        : place.flatMap(known ->
-                                BookingRuleChecks.refused(state, known, state.user(actor.user()), window, now)));
+                        : place.flatMap(
+                                known -> BookingRuleChecks.check(state, known, state.user(actor.user()), window, now)));
     }
 
     private CompletableFuture<Result<List<SeatView>>> find(Call call, SeatQuery.Find query) {
-        return lists.ask(call, query).thenApply(result -> result.map(Seats::seats));
+        return lists.query(call, query).thenApply(result -> result.map(Seats::seats));
     }
 
     /** Returns one seat with its {@link SeatTimes}. */
     public CompletableFuture<Result<SeatView>> get(Call call, SeatId id) {
         return readSeat(call, id)
                 .thenApply(result -> result.map(found -> new SeatViews(gateway.now(), found.calendars())
-                        .timed(List.of(found.seat()))
+                        .withTimes(List.of(found.seat()))
                         .getFirst()));
     }
 
     /** Returns a seat's label. Anybody may call this, so it reads the local state without contacting other nodes. */
     public CompletableFuture<Result<String>> label(SeatId id) {
         return gateway.read(
-                        Call.bySystem("", LABEL_TIMEOUT).here(0),
+                        Call.bySystem("", LABEL_TIMEOUT).withLocalRead(0),
                         state -> state.seat(id).filter(seat -> !seat.details().retired()))
-                .thenApply(result -> result.flatMap(Seats::known).map(Seat::shown));
+                .thenApply(result -> result.flatMap(Seats::requireSeat).map(Seat::displayName));
     }
 
     /** Returns whether a seat is free during a window, and when it is next free. */
-    public CompletableFuture<Result<Plan>> plan(Call call, SeatId id, Slot window) {
+    public CompletableFuture<Result<WindowAvailability>> windowAvailability(Call call, SeatId id, Slot window) {
         return gateway.read(
                         call,
                         state -> state.schedule(id)
-                                .map(seat -> new Asked(
+                                .map(seat -> new CheckedSeat(
                                         new SeatWithHours(seat, state.calendars()),
-                                        refused(state, call.actor(), Scope.of(seat.seat()), window))))
-                .thenApply(result -> result.flatMap(Seats::known)
-                        .flatMap(asked -> unless(asked.refused(), () -> Plan.of(asked.look(), window))));
+                                        checkWindow(state, call.actor(), Scope.of(seat.seat()), window))))
+                .thenApply(result -> result.flatMap(Seats::requireSeat)
+                        .flatMap(requested -> unlessRefused(
+                                requested.refusal(), () -> WindowAvailability.of(requested.seatWithHours(), window))));
     }
 
     /** A seat's schedule and the opening hours, as read from the state. */
@@ -209,12 +210,12 @@ public final class Seats {
         }
     }
 
-    /** @param refused why the rules do not let the caller reserve this window, even if the seat is free */
-    private record Asked(SeatWithHours look, Optional<Outcome.Rejected> refused) {}
+    /** @param refusal why the rules do not let the caller reserve this window, even if the seat is free */
+    private record CheckedSeat(SeatWithHours seatWithHours, Optional<Outcome.Rejected> refusal) {}
 
     private CompletableFuture<Result<SeatWithHours>> readSeat(Call call, SeatId id) {
         return gateway.read(call, state -> state.schedule(id).map(seat -> new SeatWithHours(seat, state.calendars())))
-                .thenApply(result -> result.flatMap(Seats::known));
+                .thenApply(result -> result.flatMap(Seats::requireSeat));
     }
 
     /**
@@ -225,35 +226,35 @@ public final class Seats {
      * @param nextFree the earliest start at which the seat is free for the window's length; empty if there is none in
      *     the next months
      */
-    public record Plan(
-            Seat seat, List<Reservation> conflicts, List<SeatTimes.Taken> blocked, Optional<Instant> nextFree) {
+    public record WindowAvailability(
+            Seat seat, List<Reservation> conflicts, List<SeatTimes.TakenPeriod> blocked, Optional<Instant> nextFree) {
 
-        private static Plan of(SeatWithHours look, Slot window) {
-            SeatSchedule schedule = look.seat();
-            List<Reservation> conflicts = schedule.after(window.start(), SeatTimes.TAKEN_MAX).stream()
+        private static WindowAvailability of(SeatWithHours seatWithHours, Slot window) {
+            SeatSchedule schedule = seatWithHours.seat();
+            List<Reservation> conflicts = schedule.endingAfter(window.start(), SeatTimes.TAKEN_PERIODS_MAX).stream()
                     .filter(each -> each.slot().start().isBefore(window.end()))
                     .toList();
             Seat seat = schedule.seat();
-            return new Plan(
+            return new WindowAvailability(
                     seat,
                     conflicts,
                     Stream.concat(
-                                    SeatTimes.blocked(schedule)
+                                    SeatTimes.blockedPeriods(schedule)
                                             .filter(each -> each.slot().overlaps(window)),
-                                    closed(look.calendar(), window).stream())
+                                    closed(seatWithHours.calendar(), window).stream())
                             .toList(),
-                    seat.maintenance() ? Optional.empty() : nextFree(look, window, window));
+                    seat.maintenance() ? Optional.empty() : nextFree(seatWithHours, window, window));
         }
 
         /** Returns the first period within the window in which the place is closed. */
-        private static Optional<SeatTimes.Taken> closed(Calendar calendar, Slot window) {
+        private static Optional<SeatTimes.TakenPeriod> closed(Calendar calendar, Slot window) {
             Instant from = calendar.openUntil(window.start(), window.end());
             if (!from.isBefore(window.end())) {
                 return Optional.empty();
             }
             Instant until =
                     calendar.nextOpening(from).filter(window.end()::isAfter).orElse(window.end());
-            return Optional.of(new SeatTimes.Taken(new Slot(from, until), SeatTimes.Why.CLOSED));
+            return Optional.of(new SeatTimes.TakenPeriod(new Slot(from, until), SeatTimes.Reason.CLOSED));
         }
 
         /**
@@ -261,14 +262,15 @@ public final class Seats {
          *
          * @param from the first slot to try; it has the length of {@code wanted} and starts no earlier
          */
-        private static Optional<Instant> nextFree(SeatWithHours look, Slot wanted, Slot from) {
-            Instant free = look.seat().nextFree(from);
-            return look.calendar()
-                    .openFor(wanted.length(), free)
-                    .filter(open -> open.isBefore(wanted.start().plus(PLAN_AHEAD)))
+        private static Optional<Instant> nextFree(SeatWithHours seatWithHours, Slot wanted, Slot from) {
+            Instant free = seatWithHours.seat().nextFree(from);
+            return seatWithHours
+                    .calendar()
+                    .nextOpenFor(wanted.length(), free)
+                    .filter(open -> open.isBefore(wanted.start().plus(NEXT_FREE_SEARCH_MAX)))
                     .flatMap(open -> open.equals(free)
                             ? Optional.of(free)
-                            : nextFree(look, wanted, new Slot(open, open.plus(wanted.length()))));
+                            : nextFree(seatWithHours, wanted, new Slot(open, open.plus(wanted.length()))));
         }
 
         public boolean available() {
@@ -284,13 +286,14 @@ public final class Seats {
 
     private Availability availability(SeatWithHours schedule, Optional<Slot> window) {
         Instant now = gateway.now();
-        Plan plan = Plan.of(schedule, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
+        WindowAvailability plan =
+                WindowAvailability.of(schedule, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
         return new Availability(plan.seat().id(), plan.available(), window, plan.conflicts());
     }
 
     /** Returns the branches, ordered by name. */
     public CompletableFuture<Result<List<Branch>>> branches(Call call) {
-        return lists.ask(call, new SeatQuery.Branches()).thenApply(result -> result.map(Seats::branches));
+        return lists.query(call, new SeatQuery.Branches()).thenApply(result -> result.map(Seats::branches));
     }
 
     /**
@@ -299,24 +302,27 @@ public final class Seats {
      * @param details the seat's further attributes. They are written in a second log entry; if that fails, the seat
      *     exists without them, and a retry with the same request id adds them
      */
-    public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command, SeatChange details) {
+    public CompletableFuture<Result<SeatView>> add(Call call, LibraryCommand.AddSeat command, SeatChange details) {
         if (details.equals(SeatChange.NONE)) {
             return add(call, command);
         }
         return validate(details)
-                .or(() -> gateway.tooNew(details.since()))
+                .or(() -> gateway.checkLevel(details.requiredLevel()))
                 .<CompletableFuture<Result<SeatView>>>map(
                         failure -> CompletableFuture.completedFuture(Result.failed(failure)))
                 .orElseGet(() -> add(call, command)
                         .thenCompose(result -> result.then(added -> change(
-                                call.part("details"), added.seat().id(), details, SeatCommand.WhenReserved.REFUSE))));
+                                call.forStep("details"),
+                                added.seat().id(),
+                                details,
+                                LibraryCommand.WhenReserved.REFUSE))));
     }
 
-    public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command) {
+    public CompletableFuture<Result<SeatView>> add(Call call, LibraryCommand.AddSeat command) {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, command.branch()),
                         Inputs.required(TextRule.AREA, command.area()))
-                .then(fine -> gateway.propose(call, command, Outcome.SeatAdded.class, added -> view(added.seat())));
+                .then(valid -> gateway.propose(call, command, Outcome.SeatAdded.class, added -> view(added.seat())));
     }
 
     /**
@@ -325,27 +331,28 @@ public final class Seats {
      * @param reserved what to do with existing reservations if the change closes the seat
      */
     public CompletableFuture<Result<SeatView>> change(
-            Call call, SeatId id, SeatChange change, SeatCommand.WhenReserved reserved) {
-        String reason = change.closing().map(SeatDetails.Closing::reason).orElse("");
+            Call call, SeatId id, SeatChange change, LibraryCommand.WhenReserved reserved) {
+        String reason = change.closing().map(SeatDetails.Closure::reason).orElse("");
         return check(change)
-                .then(fine -> gateway.propose(
-                        call.actor().reason().isEmpty() ? call.because(reason) : call,
-                        new SeatCommand.ChangeSeat(id, change, reserved),
+                .then(valid -> gateway.propose(
+                        call.actor().reason().isEmpty() ? call.withReason(reason) : call,
+                        new LibraryCommand.ChangeSeat(id, change, reserved),
                         Outcome.Changed.class,
                         Outcome.Changed::record))
-                .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), id)));
+                .thenCompose(result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), id)));
     }
 
-    public CompletableFuture<Result<SeatView>> endReport(Call call, SeatCommand.EndSeatReport command) {
+    public CompletableFuture<Result<SeatView>> endReport(Call call, LibraryCommand.EndSeatReport command) {
         return gateway.propose(call, command, Outcome.Changed.class, Outcome.Changed::record)
-                .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), command.seat())));
+                .thenCompose(
+                        result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), command.seat())));
     }
 
     /** Returns what {@link #change} would do to reservations and loans, if it may shorten and cancel reservations. */
     public CompletableFuture<Result<ChangePreview>> preview(Call call, SeatId id, SeatChange change, boolean move) {
-        var reserved = move ? SeatCommand.WhenReserved.MOVE : SeatCommand.WhenReserved.CANCEL;
+        var reserved = move ? LibraryCommand.WhenReserved.MOVE : LibraryCommand.WhenReserved.CANCEL;
         return check(change)
-                .then(fine -> ChangePreview.of(gateway, call, new SeatCommand.ChangeSeat(id, change, reserved)));
+                .then(valid -> ChangePreview.of(gateway, call, new LibraryCommand.ChangeSeat(id, change, reserved)));
     }
 
     private Result<Inputs.Success> check(SeatChange change) {
@@ -354,7 +361,7 @@ public final class Seats {
                 validate(change),
                 change.closing()
                         .filter(closing -> closing.isRemoval() && !closing.removesAll())
-                        .flatMap(any -> gateway.tooNew(Behaviour.MULTIPLE_CLOSURES)));
+                        .flatMap(any -> gateway.checkLevel(Behaviour.MULTIPLE_CLOSURES)));
     }
 
     private static Optional<Failure> validate(SeatChange change) {
@@ -366,17 +373,18 @@ public final class Seats {
                 .or(() -> change.position()
                         .filter(position -> !position.isOnPlan())
                         .filter(position -> !position.equals(SeatDetails.Position.NONE))
-                        .map(outside -> bad("position", "x and y of the position are", SeatDetails.Position.MAX)))
+                        .map(outside ->
+                                outOfRange("position", "x and y of the position are", SeatDetails.Position.MAX)))
                 .or(() -> change.quantities().entrySet().stream()
                         .filter(set -> set.getValue() < 1
                                 || set.getValue() > set.getKey().max())
                         .map(Map.Entry::getKey)
                         .findFirst()
-                        .map(quantity -> bad(quantity.field(), quantity.field() + " is", quantity.max())));
+                        .map(quantity -> outOfRange(quantity.field(), quantity.field() + " is", quantity.max())));
     }
 
-    private static Failure bad(String field, String text, int max) {
-        return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text + " 1 to " + max);
+    private static Failure outOfRange(String field, String text, int max) {
+        return Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text + " 1 to " + max);
     }
 
     // Returns the view of a newly added seat, which has no reservations yet.
@@ -390,7 +398,7 @@ public final class Seats {
 
     private static List<SeatView> seats(SeatList list) {
         return switch (list) {
-            case SeatList.Found(List<SeatView> seats) -> seats;
+            case SeatList.Matches(List<SeatView> seats) -> seats;
             case SeatList.Branches all -> throw new IllegalStateException("asked for seats, given branches");
         };
     }
@@ -398,12 +406,12 @@ public final class Seats {
     private static List<Branch> branches(SeatList list) {
         return switch (list) {
             case SeatList.Branches(List<Branch> branches) -> branches;
-            case SeatList.Found found -> throw new IllegalStateException("asked for branches, given seats");
+            case SeatList.Matches found -> throw new IllegalStateException("asked for branches, given seats");
         };
     }
 
     /** Returns the value, or the refusal SEAT_UNKNOWN if it is empty. */
-    public static <T> Result<T> known(Optional<T> found) {
+    public static <T> Result<T> requireSeat(Optional<T> found) {
         return Result.of(found, Refusal.SEAT_UNKNOWN);
     }
 }

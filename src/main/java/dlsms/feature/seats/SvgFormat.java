@@ -23,10 +23,10 @@ import org.xml.sax.helpers.DefaultHandler;
 final class SvgFormat extends DefaultHandler {
 
     private static final String NAMESPACE = "http://www.w3.org/2000/svg";
-    private static final String NO_PICTURE = "the file is not a PNG, JPEG, WebP or SVG picture";
+    private static final String NOT_A_PICTURE = "the file is not a PNG, JPEG, WebP or SVG picture";
 
     /** The length of the longer side. A drawing has no pixels, and its own units may be metres or micrometres. */
-    private static final int SIDE = 4_000;
+    private static final int LONGER_SIDE_PIXELS = 4_000;
 
     private static final String NUMBER = "([-+]?(?:\\d{1,12}(?:\\.\\d*)?|\\.\\d+)(?:[eE][-+]?\\d{1,2})?)";
     private static final Pattern VIEW_BOX = Pattern.compile(String.join("[\\s,]+", NUMBER, NUMBER, NUMBER, NUMBER));
@@ -46,7 +46,7 @@ final class SvgFormat extends DefaultHandler {
             "jdk.xml.maxGeneralEntitySizeLimit", "5000000",
             "jdk.xml.maxElementDepth", "1000");
 
-    private int elements;
+    private int elementCount;
     private boolean isSvg;
     private boolean hasScript;
     private double width;
@@ -60,10 +60,10 @@ final class SvgFormat extends DefaultHandler {
         try {
             parser().parse(new ByteArrayInputStream(file), svg);
         } catch (SAXException | IOException e) {
-            throw new ParseException(svg.isSvg ? "the SVG file is damaged or incomplete" : NO_PICTURE, 0);
+            throw new ParseException(svg.isSvg ? "the SVG file is damaged or incomplete" : NOT_A_PICTURE, 0);
         }
         if (!svg.isSvg) {
-            throw new ParseException(NO_PICTURE, 0);
+            throw new ParseException(NOT_A_PICTURE, 0);
         }
         if (svg.hasScript) {
             throw new ParseException("the SVG file contains a script: save it without, or as a PNG file", 0);
@@ -71,7 +71,7 @@ final class SvgFormat extends DefaultHandler {
         if (svg.width <= 0 || svg.height <= 0) {
             throw new ParseException("the SVG file has no size: give it a viewBox, or save it as a PNG file", 0);
         }
-        double scale = SIDE / Math.max(svg.width, svg.height);
+        double scale = LONGER_SIDE_PIXELS / Math.max(svg.width, svg.height);
         return new PictureFormat("image/svg+xml", pixels(svg.width * scale), pixels(svg.height * scale));
     }
 
@@ -103,14 +103,15 @@ final class SvgFormat extends DefaultHandler {
 
     @Override
     public void startElement(String namespace, String name, String qualifiedName, Attributes attributes) {
-        if (elements++ == 0) {
+        if (elementCount++ == 0) {
             isSvg = namespace.equals(NAMESPACE) && name.equals("svg");
             readSize(attributes);
         }
         hasScript |= SCRIPT_ELEMENTS.contains(name);
-        for (int at = 0; at < attributes.getLength(); at++) {
-            String value = SPACE.matcher(attributes.getValue(at)).replaceAll("").toLowerCase(Locale.ROOT);
-            hasScript |= EVENT_HANDLER.matcher(attributes.getQName(at)).matches() || value.contains("javascript:");
+        for (int index = 0; index < attributes.getLength(); index++) {
+            String value =
+                    SPACE.matcher(attributes.getValue(index)).replaceAll("").toLowerCase(Locale.ROOT);
+            hasScript |= EVENT_HANDLER.matcher(attributes.getQName(index)).matches() || value.contains("javascript:");
         }
     }
 

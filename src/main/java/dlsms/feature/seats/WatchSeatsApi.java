@@ -1,8 +1,8 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.notices.NoticeApi;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.service.grpc.IdentityCache;
@@ -18,76 +18,76 @@ import java.util.Optional;
  */
 final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
 
-    private final ServerCallStreamObserver<SeatsChange> to;
+    private final ServerCallStreamObserver<SeatsChange> responses;
     private final IdentityCache<SeatFeed.Change, SeatsChange> messages;
 
     // Guarded by this.
     private Optional<SeatFeed.Watch> watch = Optional.empty();
-    private Optional<NoticeFeed.Listening> listening = Optional.empty();
-    private final List<PersonalNotice> beforeFirstUpdate = new ArrayList<>();
-    private long index;
-    private boolean isOver;
+    private Optional<NoticeFeed.Subscription> noticeSubscription = Optional.empty();
+    private final List<PersonalNotice> pendingNotices = new ArrayList<>();
+    private long lastIndex;
+    private boolean isClosed;
 
     WatchSeatsApi(ServerCallStreamObserver<SeatsChange> to, IdentityCache<SeatFeed.Change, SeatsChange> messages) {
-        this.to = to;
+        this.responses = to;
         this.messages = messages;
-        to.setOnReadyHandler(this::ready);
+        to.setOnReadyHandler(this::onReady);
         to.setOnCancelHandler(this::end);
         to.setOnCloseHandler(this::end);
     }
 
     /** Attaches the subscription that delivers seat updates. */
-    synchronized WatchSeatsApi by(SeatFeed.Watch begun) {
-        watch = Optional.of(begun);
-        return begun();
+    synchronized WatchSeatsApi attach(SeatFeed.Watch subscription) {
+        watch = Optional.of(subscription);
+        return afterAttach();
     }
 
     /** Attaches the subscription that delivers the caller's notices. */
-    synchronized WatchSeatsApi by(NoticeFeed.Listening begun) {
-        listening = Optional.of(begun);
-        return begun();
+    synchronized WatchSeatsApi attach(NoticeFeed.Subscription subscription) {
+        noticeSubscription = Optional.of(subscription);
+        return afterAttach();
     }
 
-    private WatchSeatsApi begun() {
-        if (isOver) {
+    private WatchSeatsApi afterAttach() {
+        if (isClosed) {
             end();
         } else {
-            ready(); // a ready signal may have come before the subscription
+            onReady(); // a ready signal may have come before the subscription
         }
         return this;
     }
 
-    private synchronized void ready() {
-        watch.ifPresent(SeatFeed.Watch::ready);
-        listening.ifPresent(NoticeFeed.Listening::ready);
+    private synchronized void onReady() {
+        watch.ifPresent(SeatFeed.Watch::resume);
+        noticeSubscription.ifPresent(NoticeFeed.Subscription::resume);
     }
 
     private synchronized void end() {
-        isOver = true;
+        isClosed = true;
         watch.ifPresent(SeatFeed.Watch::close);
-        listening.ifPresent(NoticeFeed.Listening::close);
+        noticeSubscription.ifPresent(NoticeFeed.Subscription::close);
     }
 
     @Override
     public boolean isReady() {
-        return to.isReady();
+        return responses.isReady();
     }
 
     @Override
-    public synchronized void tell(SeatFeed.Change change) {
-        index = change.index();
-        send(messages.of(change));
-        beforeFirstUpdate.forEach(this::send);
-        beforeFirstUpdate.clear();
+    public synchronized void onNotice(SeatFeed.Change change) {
+        lastIndex = change.index();
+        send(messages.get(change));
+        pendingNotices.forEach(this::send);
+        pendingNotices.clear();
     }
 
     @Override
-    public void begins(NoticeId id, UserId user) {} // a reconnecting client reloads its notices
+    public void onStart(NoticeId id, UserId user) {} // a reconnecting client reloads its notices
 
     @Override
-    public synchronized void tell(PersonalNotice notice) {
-        if (index == 0) {
-            beforeFirstUpdate.add(notice); // a stream must begin with the seats
+    public synchronized void onNotice(PersonalNotice notice) {
+        if (lastIndex == 0) {
+            pendingNotices.add(notice); // a stream must begin with the seats
         } else {
             send(notice);
         }
@@ -96,14 +96,14 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
     // A notice carries the last seat update's index, so that a client that resumes from it misses no seat changes.
     private void send(PersonalNotice notice) {
         send(SeatsChange.newBuilder()
-                .setIndex(index)
+                .setIndex(lastIndex)
                 .addNotices(NoticeApi.notice(notice))
                 .build());
     }
 
     private void send(SeatsChange message) {
-        if (!to.isCancelled()) {
-            to.onNext(message);
+        if (!responses.isCancelled()) {
+            responses.onNext(message);
         }
     }
 }

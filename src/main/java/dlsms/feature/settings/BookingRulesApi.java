@@ -2,11 +2,11 @@ package dlsms.feature.settings;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import dlsms.core.hours.ClockTime;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.RuleBook;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.RuleBook;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
@@ -41,9 +41,9 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         Replies.send(to, incoming -> settings.all(incoming.read()), BookingRulesApi::list);
     }
 
-    private static ListBookingRulesResponse list(List<dlsms.core.seat.BookingRules> all) {
+    private static ListBookingRulesResponse list(List<dlsms.core.model.BookingRules> all) {
         var response = ListBookingRulesResponse.newBuilder();
-        for (dlsms.core.seat.BookingRules each : all) {
+        for (dlsms.core.model.BookingRules each : all) {
             if (each.terms().weekdays().isEmpty()) {
                 response.addBookingRules(message(each));
             } else {
@@ -57,8 +57,8 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
     public void getBookingRules(GetBookingRulesRequest request, StreamObserver<BookingRules> to) {
         Replies.send(
                 to,
-                incoming -> HoursMessages.optionalDate("day", request.getDay())
-                        .then(day -> settings.at(
+                incoming -> OpeningHoursProtos.optionalDate("day", request.getDay())
+                        .then(day -> settings.effectiveAt(
                                 incoming.read(),
                                 new Scope(request.getBranch(), request.getArea(), request.getGroup()),
                                 day)),
@@ -70,7 +70,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         Replies.send(
                 to,
                 incoming -> command(request)
-                        .then(set -> settings.set(incoming.call("").because(request.getReason()), set)),
+                        .then(set -> settings.set(incoming.call("").withReason(request.getReason()), set)),
                 BookingRulesApi::message);
     }
 
@@ -81,7 +81,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .toList();
         Replies.send(
                 to,
-                incoming -> Result.each(all, BookingRulesApi::command)
+                incoming -> Result.mapAll(all, BookingRulesApi::command)
                         .then(proposals -> trials.run(incoming.read(), proposals, request.getDayCount())),
                 BookingRulesApi::message);
     }
@@ -90,10 +90,10 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         var message = BookingRulesTrial.newBuilder()
                 .setSinceTime(Convert.timestamp(trial.since()))
                 .setReservationCount(trial.reservations())
-                .setRefusedCount(trial.refused())
+                .setRefusedCount(trial.refusedCount())
                 .setReservedMinutes(trial.minutes())
-                .setFreedMinutes(trial.freed());
-        trial.untried().forEach(rule -> message.addUntriedRules(rule.field()));
+                .setFreedMinutes(trial.freedMinutes());
+        trial.unevaluatedRules().forEach(rule -> message.addUntriedRules(rule.field()));
         trial.reasons()
                 .forEach((refusal, count) -> message.addReasons(BookingRulesTrial.Reason.newBuilder()
                         .setReason(refusal.name())
@@ -105,7 +105,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         return BookingRules.getDescriptor().findFieldByName(rule.field());
     }
 
-    static Result<SeatCommand.SetBookingRules> command(BookingRules message) {
+    static Result<LibraryCommand.SetBookingRules> command(BookingRules message) {
         var values = new TreeMap<BookingRule, Integer>();
         var texts = new TreeMap<BookingRule, String>();
         for (BookingRule rule : BookingRule.values()) {
@@ -118,18 +118,18 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 case FLAG -> values.put(rule, (Boolean) value ? 1 : 0);
                 case TEXT -> texts.put(rule, (String) value);
                 case TIME_OF_DAY -> {
-                    switch (HoursMessages.time(rule.field(), (String) value)) {
+                    switch (OpeningHoursProtos.time(rule.field(), (String) value)) {
                         case Result.Ok<Integer> time -> values.put(rule, time.value());
-                        case Result.Failed<Integer> wrong -> {
-                            return Result.failed(wrong.failure());
+                        case Result.Failed<Integer> failed -> {
+                            return Result.failed(failed.failure());
                         }
                     }
                 }
             }
         }
         return days(message)
-                .flatMap(days -> HoursMessages.weekdays("weekdays", message.getWeekdaysList())
-                        .map(weekdays -> new SeatCommand.SetBookingRules(
+                .flatMap(days -> OpeningHoursProtos.weekdays("weekdays", message.getWeekdaysList())
+                        .map(weekdays -> new LibraryCommand.SetBookingRules(
                                 new Scope(message.getBranch(), message.getArea(), message.getGroup()),
                                 values,
                                 new RuleTerms(texts, days, weekdays, message.getExplanation()))));
@@ -143,12 +143,12 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                                 .map(last -> Optional.of(new RuleTerms.Days(first, last))));
     }
 
-    public static BookingRules message(dlsms.core.seat.BookingRules rules) {
+    public static BookingRules message(dlsms.core.model.BookingRules rules) {
         var message = BookingRules.newBuilder()
                 .setBranch(rules.scope().branch())
                 .setArea(rules.scope().area())
                 .setGroup(rules.scope().group())
-                .addAllWeekdays(HoursMessages.weekdays(rules.terms().weekdays()))
+                .addAllWeekdays(OpeningHoursProtos.weekdays(rules.terms().weekdays()))
                 .setExplanation(rules.terms().explanation());
         rules.terms()
                 .days()
@@ -159,14 +159,14 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .forEach((rule, value) -> message.setField(
                         field(rule),
                         switch (rule.kind()) {
-                            case TIME_OF_DAY -> ClockTime.text(value);
+                            case TIME_OF_DAY -> ClockTime.format(value);
                             case FLAG -> value > 0;
                             case NUMBER, TEXT -> value;
                         }));
         return message.build();
     }
 
-    public static BookingRules message(RuleBook.InEffect found) {
+    public static BookingRules message(RuleBook.EffectiveRules found) {
         var message = message(found.rules()).toBuilder();
         found.sources().forEach((rule, set) -> {
             RuleSource.Builder source = message.addSourcesBuilder()
@@ -174,7 +174,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                     .setBranch(set.scope().branch())
                     .setArea(set.scope().area())
                     .setGroup(set.scope().group())
-                    .addAllWeekdays(HoursMessages.weekdays(set.terms().weekdays()))
+                    .addAllWeekdays(OpeningHoursProtos.weekdays(set.terms().weekdays()))
                     .setExplanation(set.terms().explanation());
             set.terms()
                     .days()

@@ -1,15 +1,15 @@
 package dlsms.feature.settings;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.RuleText;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.RuleTextFormat;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.value.TextRule;
 import dlsms.net.gate.Network;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -47,7 +47,8 @@ public final class BookingSettings {
      * @param scope the place and user group; without a group, the caller's own group is used
      * @param day empty for today
      */
-    public CompletableFuture<Result<RuleBook.InEffect>> at(Call call, Scope scope, Optional<LocalDate> day) {
+    public CompletableFuture<Result<RuleBook.EffectiveRules>> effectiveAt(
+            Call call, Scope scope, Optional<LocalDate> day) {
         return gateway.read(
                         call,
                         state -> state.places()
@@ -57,7 +58,7 @@ public final class BookingSettings {
                                                         state.user(call.actor().user())))
                                                 : scope)
                                 .map(place -> state.rules()
-                                        .asked(
+                                        .resolve(
                                                 place,
                                                 day.orElseGet(
                                                         () -> state.rules().day(place, gateway.now())))))
@@ -65,28 +66,28 @@ public final class BookingSettings {
     }
 
     /** Replaces all rules of a place. Omitted rules are inherited from the enclosing place. */
-    public CompletableFuture<Result<BookingRules>> set(Call call, SeatCommand.SetBookingRules typed) {
-        return checked(typed).then(command -> gateway.change(call, command, BookingRules.class));
+    public CompletableFuture<Result<BookingRules>> set(Call call, LibraryCommand.SetBookingRules input) {
+        return validate(input).then(command -> gateway.change(call, command, BookingRules.class));
     }
 
     /** Validates the command and returns it with its strings normalized. */
-    public static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
-        RuleTerms terms = typed.terms();
+    public static Result<LibraryCommand.SetBookingRules> validate(LibraryCommand.SetBookingRules input) {
+        RuleTerms terms = input.terms();
         var texts = new TreeMap<BookingRule, String>();
         return Inputs.check(
-                        Inputs.place(typed.scope()),
-                        outOfRange(typed.values()),
+                        Inputs.place(input.scope()),
+                        validateRanges(input.values()),
                         Inputs.text(TextRule.EXPLANATION, terms.explanation()),
                         terms.days()
                                 .filter(days -> days.last().isBefore(days.first()))
-                                .map(days -> Inputs.bad("last_day", "last_day must not lie before first_day")))
-                .flatMap(valid -> Result.each(
+                                .map(days -> Inputs.invalid("last_day", "last_day must not lie before first_day")))
+                .flatMap(valid -> Result.mapAll(
                         List.copyOf(terms.texts().keySet()),
-                        rule -> clean(rule, terms.texts().get(rule))
+                        rule -> normalize(rule, terms.texts().get(rule))
                                 .map(text -> texts.computeIfAbsent(rule, any -> text))))
-                .map(all -> new SeatCommand.SetBookingRules(
-                        typed.scope(),
-                        typed.values(),
+                .map(all -> new LibraryCommand.SetBookingRules(
+                        input.scope(),
+                        input.values(),
                         new RuleTerms(
                                 texts,
                                 terms.days(),
@@ -94,34 +95,35 @@ public final class BookingSettings {
                                 terms.explanation().strip())));
     }
 
-    private static Result<String> clean(BookingRule rule, String typed) {
-        RuleText form = rule.text().orElseThrow();
-        String most = form.isList() ? ", with at most " + RuleText.ITEMS_MAX + " items" : "";
-        return form.clean(typed)
-                .map(text -> Inputs.check(form == RuleText.NETWORKS ? wrongNetwork(text) : Optional.empty())
+    private static Result<String> normalize(BookingRule rule, String input) {
+        RuleTextFormat form = rule.textFormat().orElseThrow();
+        String limitText = form.isList() ? ", with at most " + RuleTextFormat.ITEMS_MAX + " items" : "";
+        return form.clean(input)
+                .map(text -> Inputs.check(form == RuleTextFormat.NETWORKS ? validateNetworks(text) : Optional.empty())
                         .map(valid -> text))
-                .orElseGet(() ->
-                        Result.failed(Inputs.bad(rule.field(), rule.field() + " must be " + form.expected() + most)));
+                .orElseGet(() -> Result.failed(
+                        Inputs.invalid(rule.field(), rule.field() + " must be " + form.expected() + limitText)));
     }
 
-    private static Optional<Failure> wrongNetwork(String list) {
+    private static Optional<Failure> validateNetworks(String list) {
         String field = BookingRule.NETWORKS.field();
         try {
-            return RuleText.items(list).stream()
+            return RuleTextFormat.items(list).stream()
                     .filter(item -> Network.parse(item).prefixBits() > PREFIX_BITS_MAX)
                     .findFirst()
-                    .map(item -> Inputs.bad(field, field + ": '" + item + "' must end in /0 to /" + PREFIX_BITS_MAX));
+                    .map(item ->
+                            Inputs.invalid(field, field + ": '" + item + "' must end in /0 to /" + PREFIX_BITS_MAX));
         } catch (IllegalArgumentException e) {
-            return Optional.of(Inputs.bad(field, field + ": " + e.getMessage()));
+            return Optional.of(Inputs.invalid(field, field + ": " + e.getMessage()));
         }
     }
 
-    private static Optional<Failure> outOfRange(SortedMap<BookingRule, Integer> values) {
+    private static Optional<Failure> validateRanges(SortedMap<BookingRule, Integer> values) {
         return values.entrySet().stream()
                 .filter(each -> each.getValue() < each.getKey().min()
                         || each.getValue() > each.getKey().max())
                 .map(Map.Entry::getKey)
-                .map(rule -> Inputs.bad(rule.field(), rule.field() + " is " + rule.min() + " to " + rule.max()))
+                .map(rule -> Inputs.invalid(rule.field(), rule.field() + " is " + rule.min() + " to " + rule.max()))
                 .findFirst();
     }
 }

@@ -1,18 +1,18 @@
 package dlsms.feature.settings;
 
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Decision;
 import dlsms.core.rules.DisplacedRequests;
-import dlsms.core.rules.SeatRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.rules.LibraryRules;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -31,15 +31,16 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param reservations the reservations that would be shortened, moved or cancelled, ordered by start
  * @param loans the number of loans whose holders would be notified
- * @param rezoned the number of reservations that would only get other local times
+ * @param timeZoneChanges the number of reservations that would only get other local times
  */
-public record ChangePreview(List<Affected> reservations, int loans, int rezoned, Requests requests) {
+public record ChangePreview(
+        List<AffectedStay> reservations, int loans, int timeZoneChanges, DisplacedCounts displacedCounts) {
 
     /** The numbers of draw entries and waitlist entries that would be displaced, and of offers withdrawn. */
-    public record Requests(int drawEntries, int waitlistEntries, int offers) {}
+    public record DisplacedCounts(int drawEntries, int waitlistEntries, int offers) {}
 
     /** @param after the reservation that the user would have; empty if it would be cancelled */
-    public record Affected(String userName, Booked before, Optional<Booked> after) {
+    public record AffectedStay(String userName, ReservationAtSeat before, Optional<ReservationAtSeat> after) {
 
         public boolean isMoved() {
             return after.filter(next -> !next.seat().id().equals(before.seat().id()))
@@ -48,12 +49,12 @@ public record ChangePreview(List<Affected> reservations, int loans, int rezoned,
     }
 
     /** A reservation with its seat. */
-    public record Booked(Reservation reservation, Seat seat) {}
+    public record ReservationAtSeat(Reservation reservation, Seat seat) {}
 
     /** Runs the rules on the current state without changing it. Fails if they would refuse the command. */
-    public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, SeatCommand command) {
-        var rules = new SeatRules(gateway.machine().policy());
-        return Inputs.check(gateway.tooNew(command.since()))
+    public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, LibraryCommand command) {
+        var rules = new LibraryRules(gateway.machine().policy());
+        return Inputs.check(gateway.checkLevel(command.requiredLevel()))
                 .then(fine -> gateway.read(call, state -> {
                     Instant now = gateway.now();
                     return of(state, now, rules.decide(state, call.actor(), now, command));
@@ -61,14 +62,14 @@ public record ChangePreview(List<Affected> reservations, int loans, int rezoned,
                 .thenApply(result -> result.flatMap(preview -> preview));
     }
 
-    private static Result<ChangePreview> of(SeatState state, Instant now, Decision decision) {
+    private static Result<ChangePreview> of(LibraryState state, Instant now, Decision decision) {
         if (decision.outcome() instanceof Outcome.Rejected why) {
             return Result.failed(new Failure.Rejected(why));
         }
         Map<ReservationId, Reservation> before = new TreeMap<>(); // by stay
-        Map<ReservationId, Booked> after = new TreeMap<>();
-        for (SeatEvent event : decision.events()) {
-            if (event instanceof SeatEvent.Changed changed
+        Map<ReservationId, ReservationAtSeat> after = new TreeMap<>();
+        for (LibraryEvent event : decision.events()) {
+            if (event instanceof LibraryEvent.Changed changed
                     && changed.cause() != Cause.TIME_ZONE_CHANGED
                     && changed.record() instanceof Reservation next) {
                 changed.before().ifPresent(old -> before.put(next.stayId(), (Reservation) old));
@@ -77,15 +78,15 @@ public record ChangePreview(List<Affected> reservations, int loans, int rezoned,
                 }
             }
         }
-        List<Affected> affected = before.values().stream()
+        List<AffectedStay> affected = before.values().stream()
                 .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
-                .map(old -> new Affected(
+                .map(old -> new AffectedStay(
                         state.user(old.user()).map(User::name).orElse(""),
                         booked(state, old),
                         Optional.ofNullable(after.get(old.stayId()))))
                 .toList();
         DisplacedRequests displaced = DisplacedRequests.of(state, now, decision.events());
-        var requests = new Requests(
+        var requests = new DisplacedCounts(
                 displaced.drawEntryCount(), displaced.waitlistEntryCount(), count(decision, Cause.OFFER_OVER));
         return Result.ok(new ChangePreview(
                 affected, count(decision, Cause.LENT_SEAT_CLOSED), count(decision, Cause.TIME_ZONE_CHANGED), requests));
@@ -98,7 +99,7 @@ public record ChangePreview(List<Affected> reservations, int loans, int rezoned,
                 .count();
     }
 
-    private static Booked booked(SeatState state, Reservation reservation) {
-        return new Booked(reservation, state.seat(reservation.seat()).orElseThrow());
+    private static ReservationAtSeat booked(LibraryState state, Reservation reservation) {
+        return new ReservationAtSeat(reservation, state.seat(reservation.seat()).orElseThrow());
     }
 }

@@ -2,11 +2,11 @@ package dlsms.feature.settings;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.SpecialDay;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LibraryState;
 import dlsms.integration.sheet.HolidayFile;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -43,16 +43,16 @@ public final class Holidays {
      *
      * @param leftOut the number of events skipped because they do not cover whole days
      */
-    public record Found(List<Day> days, int leftOut) {}
+    public record HolidayList(List<Day> days, int leftOut) {}
 
     /**
      * A day with an event in a calendar.
      *
      * @param kind the guessed kind of event, as named in the API
-     * @param looksClosed whether libraries are usually closed on such a day
-     * @param closes whether the day is closed by default; false if staff have set opening hours for it
+     * @param isLikelyHoliday whether libraries are usually closed on such a day
+     * @param isClosedByDefault whether the day is closed by default; false if staff have set opening hours for it
      */
-    public record Day(LocalDate date, String reason, String kind, boolean looksClosed, boolean closes) {
+    public record Day(LocalDate date, String reason, String kind, boolean isLikelyHoliday, boolean isClosedByDefault) {
 
         private static final String OPENED = "OPENED";
 
@@ -65,17 +65,17 @@ public final class Holidays {
     }
 
     /** Returns the possible holidays in a calendar file, without changing anything. */
-    public CompletableFuture<Result<Found>> find(Call call, Scope scope, byte[] calendar) {
+    public CompletableFuture<Result<HolidayList>> find(Call call, Scope scope, byte[] calendar) {
         return Inputs.check(Inputs.place(scope))
-                .then(valid -> gateway.read(call, state -> here(state, scope))
+                .then(valid -> gateway.read(call, state -> placeCalendar(state, scope))
                         .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN))
-                                .then(here -> gateway.runAsync(() -> readInTurn(call, here, calendar)))));
+                                .then(place -> gateway.runAsync(() -> readSerially(call, place, calendar)))));
     }
 
-    /** @param opened the special days for which staff have set opening hours */
-    private record PlaceCalendar(String branch, Calendar calendar, Set<LocalDate> opened) {}
+    /** @param explicitlyOpenDays the special days for which staff have set opening hours */
+    private record PlaceCalendar(String branch, Calendar calendar, Set<LocalDate> explicitlyOpenDays) {}
 
-    private static Optional<PlaceCalendar> here(SeatState state, Scope typed) {
+    private static Optional<PlaceCalendar> placeCalendar(LibraryState state, Scope typed) {
         return state.places()
                 .find(typed)
                 .map(scope -> new PlaceCalendar(
@@ -89,36 +89,38 @@ public final class Holidays {
     }
 
     /** Returns the place's branch. A library with only one branch is that branch. */
-    private static String branchOf(SeatState state, Scope scope) {
+    private static String branchOf(LibraryState state, Scope scope) {
         List<String> branches =
                 state.seats().stream().map(Seat::branch).distinct().limit(2).toList();
         return scope.branch().isEmpty() && branches.size() == 1 ? branches.getFirst() : scope.branch();
     }
 
     /** Reads one calendar at a time, which bounds the memory, and skips those whose callers have gone meanwhile. */
-    private synchronized Result<Found> readInTurn(Call call, PlaceCalendar here, byte[] calendar) {
-        return call.gone().getAsBoolean() ? Result.failed(new Failure.Busy("importsMax")) : read(here, calendar);
+    private synchronized Result<HolidayList> readSerially(Call call, PlaceCalendar place, byte[] calendar) {
+        return call.isCancelled().getAsBoolean()
+                ? Result.failed(new Failure.Busy("importsMax"))
+                : read(place, calendar);
     }
 
-    private Result<Found> read(PlaceCalendar here, byte[] calendar) {
-        LocalDate today = here.calendar().day(gateway.now());
+    private Result<HolidayList> read(PlaceCalendar place, byte[] calendar) {
+        LocalDate today = place.calendar().day(gateway.now());
         var window = new HolidayFile.Window(
-                today, today.plusDays(AHEAD_DAYS), here.calendar().zone(), here.branch());
+                today, today.plusDays(AHEAD_DAYS), place.calendar().zone(), place.branch());
         return switch (HolidayFile.read(calendar, window)) {
-            case HolidayFile.Unreadable(String why) -> bad("file", why);
+            case HolidayFile.Unreadable(String why) -> invalid("file", why);
             case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->
                 days.isEmpty()
-                        ? bad("file", "the calendar has no event that lasts whole days from today on")
-                        : Result.ok(new Found(
+                        ? invalid("file", "the calendar has no event that lasts whole days from today on")
+                        : Result.ok(new HolidayList(
                                 days.stream()
-                                        .map(day -> Day.of(day, here.opened()))
+                                        .map(day -> Day.of(day, place.explicitlyOpenDays()))
                                         .toList(),
                                 leftOut));
         };
     }
 
-    private static <T> Result<T> bad(String field, String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
+    private static <T> Result<T> invalid(String field, String text) {
+        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text));
     }
 
     /**
@@ -131,22 +133,22 @@ public final class Holidays {
     public CompletableFuture<Result<OpeningHours>> close(
             Call call, Scope scope, byte[] calendar, SortedSet<LocalDate> dates, boolean cancelReservations) {
         return find(call, scope, calendar)
-                .thenCompose(result -> result.flatMap(found -> chosen(found, dates))
-                        .then(days -> settings.setSpecial(call, scope, days, new TreeSet<>(), cancelReservations)));
+                .thenCompose(result -> result.flatMap(found -> selectDays(found, dates))
+                        .then(days -> settings.setSpecialDays(call, scope, days, new TreeSet<>(), cancelReservations)));
     }
 
-    private static Result<SortedMap<LocalDate, SpecialDay>> chosen(Found found, SortedSet<LocalDate> dates) {
+    private static Result<SortedMap<LocalDate, SpecialDay>> selectDays(HolidayList found, SortedSet<LocalDate> dates) {
         SortedMap<LocalDate, SpecialDay> chosen = new TreeMap<>();
         found.days().stream()
-                .filter(day -> dates.isEmpty() ? day.closes() : dates.contains(day.date()))
+                .filter(day -> dates.isEmpty() ? day.isClosedByDefault() : dates.contains(day.date()))
                 .forEach(day -> chosen.put(day.date(), new SpecialDay(List.of(), day.reason())));
         Optional<LocalDate> unknown =
                 dates.stream().filter(date -> !chosen.containsKey(date)).findFirst();
         if (unknown.isPresent()) {
-            return bad("dates", "the calendar has no event on " + unknown.get());
+            return invalid("dates", "the calendar has no event on " + unknown.get());
         }
-        return found.days().stream().noneMatch(day -> dates.contains(day.date()) || day.looksClosed())
-                ? bad("dates", "no event of the calendar looks like a holiday: say on which dates it is closed")
+        return found.days().stream().noneMatch(day -> dates.contains(day.date()) || day.isLikelyHoliday())
+                ? invalid("dates", "no event of the calendar looks like a holiday: say on which dates it is closed")
                 : Result.ok(chosen);
     }
 }

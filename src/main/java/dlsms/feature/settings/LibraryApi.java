@@ -1,10 +1,10 @@
 package dlsms.feature.settings;
 
 import dlsms.core.codec.NamedFieldCodec;
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.service.grpc.Masks;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.PlaceDetails;
 import dlsms.service.grpc.Replies;
+import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.GetLibraryRequest;
 import dlsms.wire.v1.Library;
 import dlsms.wire.v1.LibraryServiceGrpc;
@@ -33,7 +33,7 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
     public void updateLibrary(UpdateLibraryRequest request, StreamObserver<Library> to) {
         Replies.send(
                 to,
-                incoming -> Masks.applied(request)
+                incoming -> UpdateMasks.apply(request)
                         .then(changed -> places.changeLibrary(incoming.call(""), change(changed))),
                 LibraryApi::library);
     }
@@ -44,14 +44,14 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
                 Optional.empty(),
                 request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
                 Optional.empty(),
-                NamedFieldCodec.read(LibraryDetail.shown(), request),
+                NamedFieldCodec.read(LibraryDetail.publicValues(), request),
                 Collections.emptySortedMap());
     }
 
     public static Library library(PlaceDetails details) {
         var message = Library.newBuilder().setName(details.name()).setContact(details.contact());
         var shown = new TreeMap<>(details.library());
-        shown.keySet().retainAll(List.of(LibraryDetail.shown()));
+        shown.keySet().retainAll(List.of(LibraryDetail.publicValues()));
         NamedFieldCodec.write(shown, message);
         return message.build();
     }

@@ -1,10 +1,10 @@
 package dlsms.feature.settings;
 
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.integration.language.LanguageFiles;
 import dlsms.integration.language.LanguageTags;
-import dlsms.integration.language.Text;
-import dlsms.integration.language.TextCheck;
+import dlsms.integration.language.LocalizedText;
+import dlsms.integration.language.TranslationValidator;
 import dlsms.integration.language.Translations;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -40,115 +40,123 @@ public final class LibraryTexts {
     }
 
     /** A language tag in its standard spelling, and the current texts of all languages. */
-    record Current(String tag, Translations all) {}
+    record LanguageState(String tag, Translations translations) {}
 
     /** Reads an existing language. */
-    CompletableFuture<Result<Current>> read(Call call, String language) {
+    CompletableFuture<Result<LanguageState>> read(Call call, String language) {
         return current(call, language)
-                .thenApply(result -> result.flatMap(now -> now.all().names().containsKey(now.tag())
-                        ? Result.ok(now)
-                        : Result.failed(Inputs.bad(
-                                "language", "there is no language " + now.tag() + "; upload a file to add it"))));
+                .thenApply(result -> result.flatMap(
+                        languageState -> languageState.translations().names().containsKey(languageState.tag())
+                                ? Result.ok(languageState)
+                                : Result.failed(Inputs.invalid(
+                                        "language",
+                                        "there is no language " + languageState.tag() + "; upload a file to add it"))));
     }
 
     /** Overrides single texts. An empty text restores the default. */
-    CompletableFuture<Result<SeatCommand.SetTexts>> update(Call call, String language, Map<String, String> entries) {
+    CompletableFuture<Result<LibraryCommand.SetTexts>> update(Call call, String language, Map<String, String> entries) {
         return read(call, language)
-                .thenCompose(
-                        result -> result.flatMap(now -> changes(now, entries)).then(command -> propose(call, command)));
-    }
-
-    /** Replaces the library's texts in a language with those in a file. */
-    CompletableFuture<Result<SeatCommand.SetTexts>> replace(Call call, String language, byte[] file) {
-        return current(call, language)
-                .thenCompose(result -> result.flatMap(now -> parse(file).flatMap(texts -> replacement(now, texts)))
+                .thenCompose(result -> result.flatMap(languageState -> changes(languageState, entries))
                         .then(command -> propose(call, command)));
     }
 
-    CompletableFuture<Result<SeatCommand.SetTexts>> delete(Call call, String language) {
-        return tag(language).then(tag -> propose(call, new SeatCommand.SetTexts(tag, new TreeMap<>(), true)));
+    /** Replaces the library's texts in a language with those in a file. */
+    CompletableFuture<Result<LibraryCommand.SetTexts>> replace(Call call, String language, byte[] file) {
+        return current(call, language)
+                .thenCompose(result -> result.flatMap(
+                                languageState -> parse(file).flatMap(texts -> replacement(languageState, texts)))
+                        .then(command -> propose(call, command)));
+    }
+
+    CompletableFuture<Result<LibraryCommand.SetTexts>> delete(Call call, String language) {
+        return tag(language).then(tag -> propose(call, new LibraryCommand.SetTexts(tag, new TreeMap<>(), true)));
     }
 
     /** Waits until this node is up to date, and leaves the I/O thread, because a language has thousands of texts. */
-    private CompletableFuture<Result<Current>> current(Call call, String language) {
+    private CompletableFuture<Result<LanguageState>> current(Call call, String language) {
         return tag(language)
                 .then(tag -> gateway.read(call, state -> tag))
                 .thenApplyAsync(
-                        result -> result.map(tag -> new Current(tag, gateway.translations())),
+                        result -> result.map(tag -> new LanguageState(tag, gateway.translations())),
                         Threads.perTask("texts"));
     }
 
-    private static Result<String> tag(String typed) {
-        return LanguageTags.standard(typed)
+    private static Result<String> tag(String input) {
+        return LanguageTags.normalize(input)
                 .map(Result::ok)
-                .orElseGet(() -> Result.failed(Inputs.bad("language", "language " + LanguageTags.RULE)));
+                .orElseGet(() -> Result.failed(Inputs.invalid("language", "language " + LanguageTags.INVALID_MESSAGE)));
     }
 
-    private static Result<SeatCommand.SetTexts> changes(Current now, Map<String, String> entries) {
-        var after = new TreeMap<>(now.all().ownFile(now.tag()));
-        Map<String, Text> changed = nonEmpty(entries);
+    private static Result<LibraryCommand.SetTexts> changes(LanguageState languageState, Map<String, String> entries) {
+        var after = new TreeMap<>(languageState.translations().customFile(languageState.tag()));
+        Map<String, LocalizedText> changed = nonEmpty(entries);
         var command = new TreeMap<>(entries);
         // Derive the command from the request alone, so that a retry with the same request id is identical.
-        Text.group(entries).keySet().forEach(key -> {
+        LocalizedText.group(entries).keySet().forEach(key -> {
             after.remove(key);
-            Text.possibleKeys(key).forEach(form -> command.putIfAbsent(form, ""));
+            LocalizedText.possibleKeys(key).forEach(form -> command.putIfAbsent(form, ""));
         });
         after.putAll(changed);
         Stream<String> problems = Stream.concat(
-                now.all().descriptionProblems(now.tag(), after).stream(),
-                changed.values().stream().flatMap(text -> TextCheck.problem(now.tag(), text).stream()));
-        return checked("texts", problems.toList(), new SeatCommand.SetTexts(now.tag(), command, false));
+                languageState.translations().validateDescription(languageState.tag(), after).stream(),
+                changed.values().stream()
+                        .flatMap(text -> TranslationValidator.validate(languageState.tag(), text).stream()));
+        return unlessProblems(
+                "texts", problems.toList(), new LibraryCommand.SetTexts(languageState.tag(), command, false));
     }
 
-    private static Result<Map<String, Text>> parse(byte[] file) {
+    private static Result<Map<String, LocalizedText>> parse(byte[] file) {
         if (file.length > FILE_BYTES_MAX) {
-            return Result.failed(Inputs.bad(
+            return Result.failed(Inputs.invalid(
                     "content", "the file has more than " + FILE_BYTES_MAX + " bytes (languageFileBytesMax)"));
         }
         try {
-            Map<String, Text> texts = nonEmpty(LanguageFiles.parse(file));
+            Map<String, LocalizedText> texts = nonEmpty(LanguageFiles.parse(file));
             return Collections.disjoint(texts.keySet(), Translations.english().keySet())
-                    ? Result.failed(Inputs.bad("content", "the file has no known text; start from a downloaded file"))
+                    ? Result.failed(
+                            Inputs.invalid("content", "the file has no known text; start from a downloaded file"))
                     : Result.ok(texts);
         } catch (ParseException e) {
-            return Result.failed(Inputs.bad("content", e.getMessage()));
+            return Result.failed(Inputs.invalid("content", e.getMessage()));
         }
     }
 
-    private static Map<String, Text> nonEmpty(Map<String, String> entries) {
+    private static Map<String, LocalizedText> nonEmpty(Map<String, String> entries) {
         var filled = new LinkedHashMap<>(entries);
         filled.values().removeIf(String::isEmpty);
-        return Text.group(filled);
+        return LocalizedText.group(filled);
     }
 
     /** Keeps only the texts that differ from the defaults, so that later releases can still improve the others. */
-    private static Result<SeatCommand.SetTexts> replacement(Current now, Map<String, Text> file) {
-        Map<String, Text> defaults = now.all().defaults(now.tag()).texts();
-        boolean isAdded = Translations.bundledFile(now.tag()).isEmpty();
-        var problems = new ArrayList<>(now.all().descriptionProblems(now.tag(), file));
+    private static Result<LibraryCommand.SetTexts> replacement(
+            LanguageState languageState, Map<String, LocalizedText> file) {
+        Map<String, LocalizedText> defaults =
+                languageState.translations().defaults(languageState.tag()).texts();
+        boolean isAdded = Translations.bundledFile(languageState.tag()).isEmpty();
+        var problems = new ArrayList<>(languageState.translations().validateDescription(languageState.tag(), file));
         var entries = new TreeMap<String, String>();
         file.forEach((key, text) -> {
             if (!text.equals(defaults.get(key)) || isAdded && key.startsWith("language:")) {
                 entries.putAll(text.forms());
                 if (defaults.containsKey(key)) { // other keys may belong to another release
-                    TextCheck.problem(now.tag(), text).ifPresent(problems::add);
+                    TranslationValidator.validate(languageState.tag(), text).ifPresent(problems::add);
                 }
             }
         });
-        return checked("content", problems, new SeatCommand.SetTexts(now.tag(), entries, true));
+        return unlessProblems("content", problems, new LibraryCommand.SetTexts(languageState.tag(), entries, true));
     }
 
-    private static Result<SeatCommand.SetTexts> checked(
-            String field, List<String> problems, SeatCommand.SetTexts command) {
+    private static Result<LibraryCommand.SetTexts> unlessProblems(
+            String field, List<String> problems, LibraryCommand.SetTexts command) {
         if (problems.isEmpty()) {
             return Result.ok(command);
         }
         int hidden = problems.size() - PROBLEMS_SHOWN_MAX;
         String shown = problems.stream().limit(PROBLEMS_SHOWN_MAX).collect(Collectors.joining(". "));
-        return Result.failed(Inputs.bad(field, hidden > 0 ? shown + ". Further problems: " + hidden : shown));
+        return Result.failed(Inputs.invalid(field, hidden > 0 ? shown + ". Further problems: " + hidden : shown));
     }
 
-    private CompletableFuture<Result<SeatCommand.SetTexts>> propose(Call call, SeatCommand.SetTexts command) {
+    private CompletableFuture<Result<LibraryCommand.SetTexts>> propose(Call call, LibraryCommand.SetTexts command) {
         return gateway.propose(call, command, answer -> {
             LOG.info("event=texts-changed language={} replaced={}", command.language(), command.replace());
             return command;

@@ -3,7 +3,7 @@ package dlsms.feature.settings;
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.Scope;
+import dlsms.core.model.Scope;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
@@ -45,7 +45,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> settings.all(incoming.read()),
                 all -> ListOpeningHoursResponse.newBuilder()
                         .addAllOpeningHours(
-                                all.stream().map(HoursMessages::message).toList())
+                                all.stream().map(OpeningHoursProtos::message).toList())
                         .build());
     }
 
@@ -55,15 +55,15 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         Replies.send(
                 to,
                 incoming -> days < 1 || days > DAYS_MAX
-                        ? HoursMessages.later(Convert.badValue("day_count", "day_count is 1 to " + DAYS_MAX))
-                        : settings.at(incoming.read(), request.getBranch(), request.getArea())
-                                .thenApply(result -> result.flatMap(here -> first(request.getFromDate(), here)
-                                        .map(first -> days(here.calendar(), first, days)))),
+                        ? OpeningHoursProtos.completed(Convert.badValue("day_count", "day_count is 1 to " + DAYS_MAX))
+                        : settings.effectiveAt(incoming.read(), request.getBranch(), request.getArea())
+                                .thenApply(result -> result.flatMap(place -> firstDay(request.getFromDate(), place)
+                                        .map(first -> days(place.calendar(), first, days)))),
                 response -> response);
     }
 
-    private static Result<LocalDate> first(String date, OpeningSettings.Here here) {
-        return date.isEmpty() ? Result.ok(here.today()) : Inputs.date("from_date", date);
+    private static Result<LocalDate> firstDay(String date, OpeningSettings.EffectiveHours place) {
+        return date.isEmpty() ? Result.ok(place.today()) : Inputs.date("from_date", date);
     }
 
     public static ListOpenDaysResponse days(Calendar calendar, LocalDate first, int count) {
@@ -78,18 +78,18 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
     private static OpenDay day(Calendar calendar, LocalDate day) {
         ZoneOffsets zone = calendar.zone();
-        List<OpenSpan> open = calendar.open(day);
+        List<OpenSpan> open = calendar.openSpans(day);
         return OpenDay.newBuilder()
                 .setDate(day.toString())
-                .setStartTime(Convert.timestamp(calendar.begin(day)))
-                .setEndTime(Convert.timestamp(calendar.begin(day.plusDays(1))))
+                .setStartTime(Convert.timestamp(calendar.startOfDay(day)))
+                .setEndTime(Convert.timestamp(calendar.startOfDay(day.plusDays(1))))
                 .addAllOpenPeriods(open.stream()
                         .map(span -> OpenPeriod.newBuilder()
-                                .setStartTime(Convert.timestamp(span.begin(day, zone)))
+                                .setStartTime(Convert.timestamp(span.start(day, zone)))
                                 .setEndTime(Convert.timestamp(span.end(day, zone)))
                                 .build())
                         .toList())
-                .setReason(calendar.special(day)
+                .setReason(calendar.specialDay(day)
                         .map(dlsms.core.hours.SpecialDay::reason)
                         .orElse(""))
                 .build();
@@ -100,15 +100,15 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> HoursMessages.week(request)
-                        .then(week -> HoursMessages.special(request.getSpecialDaysList())
+                incoming -> OpeningHoursProtos.week(request)
+                        .then(week -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
                                 .then(special -> settings.set(
-                                        incoming.resolving(request).because(request.getReason()),
+                                        incoming.callWithInputHash(request).withReason(request.getReason()),
                                         scope,
-                                        new OpeningSettings.Usual(request.getTimeZone(), week),
+                                        new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
                                         special,
                                         request.getCancelReservations()))),
-                HoursMessages::message);
+                OpeningHoursProtos::message);
     }
 
     @Override
@@ -116,14 +116,14 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> HoursMessages.week(request)
-                        .then(week -> HoursMessages.special(request.getSpecialDaysList())
+                incoming -> OpeningHoursProtos.week(request)
+                        .then(week -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
                                 .then(special -> settings.preview(
                                         incoming.read(),
                                         scope,
-                                        new OpeningSettings.Usual(request.getTimeZone(), week),
+                                        new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
                                         special))),
-                PreviewMessages::message);
+                ChangePreviewProtos::message);
     }
 
     @Override
@@ -131,10 +131,11 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> HoursMessages.special(request.getSpecialDaysList())
-                        .then(special -> HoursMessages.dates("usual_dates", request.getUsualDatesList())
-                                .then(usual -> settings.previewSpecial(incoming.read(), scope, special, usual))),
-                PreviewMessages::message);
+                incoming -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
+                        .then(special -> OpeningHoursProtos.dates("usual_dates", request.getUsualDatesList())
+                                .then(regularDates ->
+                                        settings.previewSpecialDays(incoming.read(), scope, special, regularDates))),
+                ChangePreviewProtos::message);
     }
 
     @Override
@@ -142,15 +143,15 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> HoursMessages.dates("dates", request.getDatesList())
+                incoming -> OpeningHoursProtos.dates("dates", request.getDatesList())
                         .then(dates -> settings.holidays()
                                 .close(
-                                        incoming.resolving(request),
+                                        incoming.callWithInputHash(request),
                                         scope,
                                         request.getFile().toByteArray(),
                                         dates,
                                         request.getCancelReservations())),
-                HoursMessages::message);
+                OpeningHoursProtos::message);
     }
 
     @Override
@@ -160,7 +161,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 to,
                 incoming -> settings.holidays()
                         .find(incoming.read(), scope, request.getFile().toByteArray()),
-                HoursMessages::message);
+                OpeningHoursProtos::message);
     }
 
     @Override
@@ -168,10 +169,14 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> HoursMessages.special(request.getSpecialDaysList())
-                        .then(special -> HoursMessages.dates("usual_dates", request.getUsualDatesList())
-                                .then(usual -> settings.setSpecial(
-                                        incoming.call(""), scope, special, usual, request.getCancelReservations()))),
-                HoursMessages::message);
+                incoming -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
+                        .then(special -> OpeningHoursProtos.dates("usual_dates", request.getUsualDatesList())
+                                .then(regularDates -> settings.setSpecialDays(
+                                        incoming.call(""),
+                                        scope,
+                                        special,
+                                        regularDates,
+                                        request.getCancelReservations()))),
+                OpeningHoursProtos::message);
     }
 }

@@ -4,11 +4,11 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.TextRule;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /** Reads and sets the opening hours of places. Thread-safe. */
 public final class OpeningSettings {
 
-    private static final int SPANS_MAX = 12;
+    private static final int SPANS_PER_DAY_MAX = 12;
 
     private final Gateway gateway;
     private final Holidays holidays;
@@ -49,25 +49,25 @@ public final class OpeningSettings {
     }
 
     /** The calendar of a place, and its current local date. */
-    public record Here(Calendar calendar, LocalDate today) {}
+    public record EffectiveHours(Calendar calendar, LocalDate today) {}
 
     /**
      * Returns the opening hours in effect at a place, including inherited ones.
      *
      * @param area empty for the whole branch
      */
-    public CompletableFuture<Result<Here>> at(Call call, String branch, String area) {
+    public CompletableFuture<Result<EffectiveHours>> effectiveAt(Call call, String branch, String area) {
         return gateway.read(
                         call,
                         state -> state.places()
                                 .find(new Scope(branch, area))
                                 .map(state.calendars()::at)
-                                .map(calendar -> new Here(calendar, calendar.day(gateway.now()))))
+                                .map(calendar -> new EffectiveHours(calendar, calendar.day(gateway.now()))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
     /** @param zone the time zone; empty to inherit it from the enclosing place */
-    public record Usual(String zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
+    public record RegularHoursInput(String zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
 
     /**
      * Sets a place's time zone, weekly hours and special days.
@@ -76,48 +76,55 @@ public final class OpeningSettings {
      *     such reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> set(
-            Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
-        return weekCommand(scope, usual, special, cancelReservations).then(command -> set(call, command));
+            Call call,
+            Scope scope,
+            RegularHoursInput regular,
+            SortedMap<LocalDate, SpecialDay> special,
+            boolean cancelReservations) {
+        return weekCommand(scope, regular, special, cancelReservations).then(command -> set(call, command));
     }
 
     /** Returns what {@link #set} would do to reservations, if it may shorten and cancel them. */
     public CompletableFuture<Result<ChangePreview>> preview(
-            Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special) {
-        return weekCommand(scope, usual, special, true).then(command -> preview(call, command));
+            Call call, Scope scope, RegularHoursInput regular, SortedMap<LocalDate, SpecialDay> special) {
+        return weekCommand(scope, regular, special, true).then(command -> preview(call, command));
     }
 
-    private Result<SeatCommand.SetOpeningHours> weekCommand(
-            Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
-        Optional<ZoneOffsets> table = TimeZones.table(usual.zone(), gateway.now());
+    private Result<LibraryCommand.SetOpeningHours> weekCommand(
+            Scope scope,
+            RegularHoursInput regular,
+            SortedMap<LocalDate, SpecialDay> special,
+            boolean cancelReservations) {
+        Optional<ZoneOffsets> table = TimeZones.offsetTable(regular.zone(), gateway.now());
         return Inputs.check(
-                        unknownZone(usual.zone(), table),
-                        tooMany("week", usual.week().values()))
-                .map(valid -> new SeatCommand.SetOpeningHours(
+                        validateZone(regular.zone(), table),
+                        validateSpanCount("week", regular.week().values()))
+                .map(valid -> new LibraryCommand.SetOpeningHours(
                         scope,
-                        Optional.of(new SeatCommand.UsualHours(table, usual.week())),
+                        Optional.of(new LibraryCommand.UsualHours(table, regular.week())),
                         special,
                         new TreeSet<>(),
                         cancelReservations));
     }
 
-    private static Optional<Failure> unknownZone(String zone, Optional<ZoneOffsets> found) {
+    private static Optional<Failure> validateZone(String zone, Optional<ZoneOffsets> found) {
         return found.isPresent() || zone.isBlank()
                 ? Optional.empty()
-                : Optional.of(Inputs.bad("time_zone", "'" + zone + "' is no time zone, such as Europe/Berlin"));
+                : Optional.of(Inputs.invalid("time_zone", "'" + zone + "' is no time zone, such as Europe/Berlin"));
     }
 
     /**
      * Sets special days, whose hours differ from the weekly hours. Other special days are kept.
      *
-     * @param usualAgain the days that revert to the weekly hours
+     * @param revertedDates the days that revert to the weekly hours
      * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any
      *     such reservation causes a refusal
      */
-    public CompletableFuture<Result<OpeningHours>> setSpecial(
+    public CompletableFuture<Result<OpeningHours>> setSpecialDays(
             Call call,
             Scope scope,
             SortedMap<LocalDate, SpecialDay> special,
-            SortedSet<LocalDate> usualAgain,
+            SortedSet<LocalDate> revertedDates,
             boolean cancelReservations) {
         String reasons = special.values().stream()
                 .map(SpecialDay::reason)
@@ -125,29 +132,30 @@ public final class OpeningSettings {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return set(
-                call.because(TextRule.REASON.problem(reasons).isEmpty() ? reasons : ""),
-                new SeatCommand.SetOpeningHours(scope, Optional.empty(), special, usualAgain, cancelReservations));
+                call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : ""),
+                new LibraryCommand.SetOpeningHours(
+                        scope, Optional.empty(), special, revertedDates, cancelReservations));
     }
 
-    /** Returns what {@link #setSpecial} would do to reservations, if it may shorten and cancel them. */
-    public CompletableFuture<Result<ChangePreview>> previewSpecial(
-            Call call, Scope scope, SortedMap<LocalDate, SpecialDay> special, SortedSet<LocalDate> usualAgain) {
-        return preview(call, new SeatCommand.SetOpeningHours(scope, Optional.empty(), special, usualAgain, true));
+    /** Returns what {@link #setSpecialDays} would do to reservations, if it may shorten and cancel them. */
+    public CompletableFuture<Result<ChangePreview>> previewSpecialDays(
+            Call call, Scope scope, SortedMap<LocalDate, SpecialDay> special, SortedSet<LocalDate> revertedDates) {
+        return preview(call, new LibraryCommand.SetOpeningHours(scope, Optional.empty(), special, revertedDates, true));
     }
 
-    private CompletableFuture<Result<OpeningHours>> set(Call call, SeatCommand.SetOpeningHours command) {
+    private CompletableFuture<Result<OpeningHours>> set(Call call, LibraryCommand.SetOpeningHours command) {
         return check(command).then(valid -> gateway.change(call, command, OpeningHours.class));
     }
 
-    private CompletableFuture<Result<ChangePreview>> preview(Call call, SeatCommand.SetOpeningHours command) {
+    private CompletableFuture<Result<ChangePreview>> preview(Call call, LibraryCommand.SetOpeningHours command) {
         return check(command).then(valid -> ChangePreview.of(gateway, call, command));
     }
 
-    private static Result<Inputs.Success> check(SeatCommand.SetOpeningHours command) {
+    private static Result<Inputs.Success> check(LibraryCommand.SetOpeningHours command) {
         var special = new TreeMap<>(command.special());
         return Inputs.check(
                 Inputs.place(command.scope()),
-                tooMany(
+                validateSpanCount(
                         "special_days",
                         special.values().stream().map(SpecialDay::open).toList()),
                 special.values().stream()
@@ -155,9 +163,9 @@ public final class OpeningSettings {
                         .findFirst());
     }
 
-    private static Optional<Failure> tooMany(String field, java.util.Collection<List<OpenSpan>> days) {
-        return days.stream().anyMatch(open -> open.size() > SPANS_MAX)
-                ? Optional.of(Inputs.bad(field, "a day has at most " + SPANS_MAX + " times of opening"))
+    private static Optional<Failure> validateSpanCount(String field, java.util.Collection<List<OpenSpan>> days) {
+        return days.stream().anyMatch(open -> open.size() > SPANS_PER_DAY_MAX)
+                ? Optional.of(Inputs.invalid(field, "a day has at most " + SPANS_PER_DAY_MAX + " times of opening"))
                 : Optional.empty();
     }
 }

@@ -1,13 +1,13 @@
 package dlsms.feature.settings;
 
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.LocalName;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.TextRule;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -40,7 +40,7 @@ public final class Places {
     private static Optional<Failure> validate(List<PlanShape> plan) {
         if (plan.size() > PlanShape.SHAPES_MAX) {
             return Optional.of(new Failure.Invalid(
-                    Failure.Flaw.BAD_VALUE,
+                    Failure.InvalidReason.BAD_VALUE,
                     "plan",
                     "a plan has at most " + PlanShape.SHAPES_MAX + " shapes",
                     OptionalLong.of(PlanShape.SHAPES_MAX)));
@@ -49,7 +49,7 @@ public final class Places {
                 .filter(shape -> !shape.isOnPlan())
                 .findFirst()
                 .map(shape -> (Failure) Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE, "plan", "the shape " + shape + " does not lie on the plan"))
+                        Failure.InvalidReason.BAD_VALUE, "plan", "the shape " + shape + " does not lie on the plan"))
                 .or(() -> plan.stream()
                         .flatMap(shape -> Inputs.text(TextRule.LABEL, shape.text()).stream())
                         .findFirst());
@@ -58,7 +58,7 @@ public final class Places {
     /** Returns the details of the whole library. */
     public CompletableFuture<Result<PlaceDetails>> library(Call call) {
         return gateway.read(
-                call, state -> state.places().details().get(Scope.ALL).orElse(PlaceDetails.none(0, Scope.ALL)));
+                call, state -> state.places().details().get(Scope.ALL).orElse(PlaceDetails.empty(0, Scope.ALL)));
     }
 
     public CompletableFuture<Result<PlaceDetails>> changeLibrary(Call call, PlaceDetails.Change change) {
@@ -68,13 +68,14 @@ public final class Places {
                         validate(change.library()),
                         validateLanguage(change.library().getOrDefault(LibraryDetail.DEFAULT_LANGUAGE, "")))
                 .then(valid ->
-                        gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
+                        gateway.change(call, new LibraryCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
     }
 
     private static Optional<Failure> validate(Map<LibraryDetail, String> library) {
         return library.entrySet().stream()
-                .flatMap(each -> each.getKey().problem(each.getValue()).stream().map(text -> (Failure)
-                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, each.getKey().field(), text)))
+                .flatMap(each -> each.getKey().problem(each.getValue()).stream()
+                        .map(text -> (Failure) Failure.Invalid.of(
+                                Failure.InvalidReason.BAD_VALUE, each.getKey().field(), text)))
                 .findFirst();
     }
 
@@ -82,7 +83,7 @@ public final class Places {
         List<String> available = List.copyOf(gateway.translations().names().keySet());
         return tag.isEmpty() || available.contains(tag)
                 ? Optional.empty()
-                : Optional.of(Inputs.bad(
+                : Optional.of(Inputs.invalid(
                         "default_language", "default_language must be one of " + String.join(", ", available)));
     }
 
@@ -97,12 +98,15 @@ public final class Places {
 
     private static Optional<Failure> validateName(String tag, String name) {
         return Inputs.languageKey("names", tag)
-                .or(() -> Inputs.text(TextRule.BRANCH, name).map(failure -> about(LocalName.fieldOf(tag), failure)));
+                .or(() -> Inputs.text(TextRule.BRANCH, name)
+                        .map(failure -> withField(PlaceNameField.fieldOf(tag), failure)));
     }
 
     /** Makes a validation failure refer to the translated name's field; the validator always reports {@code branch}. */
-    private static Failure about(String name, Failure failure) {
-        return failure instanceof Failure.Invalid(Failure.Flaw flaw, String field, String text, OptionalLong max)
+    private static Failure withField(String name, Failure failure) {
+        return failure
+                        instanceof
+                        Failure.Invalid(Failure.InvalidReason flaw, String field, String text, OptionalLong max)
                 ? new Failure.Invalid(flaw, name, text.replace(field, name), max)
                 : failure;
     }
@@ -116,10 +120,10 @@ public final class Places {
         return Inputs.check(
                         Inputs.place(scope),
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
-                        validateNames(change.localNames()),
+                        validateNames(change.translatedNames()),
                         change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
                         change.plan().flatMap(Places::validate))
-                .then(valid -> gateway.change(call, new SeatCommand.ChangePlace(scope, change), PlaceDetails.class));
+                .then(valid -> gateway.change(call, new LibraryCommand.ChangePlace(scope, change), PlaceDetails.class));
     }
 }

@@ -1,27 +1,27 @@
 package dlsms.feature.settings;
 
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountHistory;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Level;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.RuleTrial;
-import dlsms.core.rules.SeatRules;
-import dlsms.core.seat.AccountAccess;
-import dlsms.core.seat.AccountHistory;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.Profile;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Level;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -51,7 +51,7 @@ public final class RuleTrials {
     private static final int DAYS_DEFAULT = 28;
 
     /** The maximum number of past reservations that a trial replays, newest first. */
-    static final int TRIED_MAX = 100_000;
+    static final int REPLAYED_MAX = 100_000;
 
     private static final int PROPOSALS_MAX = 101;
 
@@ -67,19 +67,19 @@ public final class RuleTrials {
      *
      * @param since the start of the trial's period
      * @param minutes the total minutes of all {@code reservations}
-     * @param freed the total minutes of the reservations that would have been refused
+     * @param freedMinutes the total minutes of the reservations that would have been refused
      * @param reasons the number of refusals for each reason
-     * @param untried the changed rules that the trial could not evaluate
+     * @param unevaluatedRules the changed rules that the trial could not evaluate
      */
     public record Trial(
             Instant since,
             int reservations,
             long minutes,
-            long freed,
+            long freedMinutes,
             SortedMap<Refusal, Integer> reasons,
-            List<BookingRule> untried) {
+            List<BookingRule> unevaluatedRules) {
 
-        public int refused() {
+        public int refusedCount() {
             return reasons.values().stream().mapToInt(Integer::intValue).sum();
         }
     }
@@ -88,40 +88,43 @@ public final class RuleTrials {
      * @param proposals the rules to try, all together
      * @param days the number of past days to cover; 0 for four weeks
      */
-    public CompletableFuture<Result<Trial>> run(Call call, List<SeatCommand.SetBookingRules> proposals, int days) {
-        return Result.each(proposals, BookingSettings::checked)
-                .flatMap(checked ->
-                        Inputs.check(tooMany(checked), outOfRange(days)).map(valid -> checked))
+    public CompletableFuture<Result<Trial>> run(Call call, List<LibraryCommand.SetBookingRules> proposals, int days) {
+        return Result.mapAll(proposals, BookingSettings::validate)
+                .flatMap(checked -> Inputs.check(validateProposalCount(checked), validateDays(days))
+                        .map(valid -> checked))
                 .then(checked -> gateway.read(call, TrialInput::of)
                         .thenCompose(result ->
-                                result.then(moment -> gateway.runAsync(() -> run(call, moment, checked, days)))));
+                                result.then(input -> gateway.runAsync(() -> run(call, input, checked, days)))));
     }
 
-    private static Optional<Failure> tooMany(List<SeatCommand.SetBookingRules> proposals) {
+    private static Optional<Failure> validateProposalCount(List<LibraryCommand.SetBookingRules> proposals) {
         return proposals.size() <= PROPOSALS_MAX
                 ? Optional.empty()
                 : Optional.of(Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE,
+                        Failure.InvalidReason.BAD_VALUE,
                         "more_booking_rules",
                         "rules of at most " + PROPOSALS_MAX + " places can be tried together"));
     }
 
-    private static Optional<Failure> outOfRange(int days) {
+    private static Optional<Failure> validateDays(int days) {
         return days >= 0 && days <= DAYS_MAX
                 ? Optional.empty()
                 : Optional.of(Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE, "day_count", "day_count is 1 to " + DAYS_MAX + ", or 0 for 28"));
+                        Failure.InvalidReason.BAD_VALUE,
+                        "day_count",
+                        "day_count is 1 to " + DAYS_MAX + ", or 0 for 28"));
     }
 
     /**
      * The parts of the state that a trial needs.
      *
      * @param places the booking rules and opening hours of all places
-     * @param last the newest reservation's number
+     * @param lastReservationId the newest reservation's number
      */
-    private record TrialInput(List<User> users, Timetable seats, List<PlaceRecord> places, Level level, int last) {
+    private record TrialInput(
+            List<User> users, Timetable seats, List<PlaceRecord> places, Level level, int lastReservationId) {
 
-        static TrialInput of(SeatState state) {
+        static TrialInput of(LibraryState state) {
             return new TrialInput(
                     List.copyOf(state.users()),
                     state.timetable(),
@@ -132,14 +135,14 @@ public final class RuleTrials {
         }
     }
 
-    private Result<Trial> run(Call call, TrialInput moment, List<SeatCommand.SetBookingRules> proposals, int days) {
-        SeatState state = withoutReservations(moment);
-        SeatState baseline = withoutReservations(moment);
-        var rules = new SeatRules(gateway.machine().policy());
+    private Result<Trial> run(Call call, TrialInput input, List<LibraryCommand.SetBookingRules> proposals, int days) {
+        LibraryState state = withoutReservations(input);
+        LibraryState baseline = withoutReservations(input);
+        var rules = new LibraryRules(gateway.machine().policy());
         Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
         List<BookingRules> tried = new ArrayList<>();
         var untried = new TreeSet<BookingRule>();
-        for (SeatCommand.SetBookingRules proposal : proposals) {
+        for (LibraryCommand.SetBookingRules proposal : proposals) {
             var decision =
                     rules.decide(state, Actor.SYSTEM, gateway.now(), forTrial(state, proposal, since, tried.size()));
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
@@ -150,7 +153,7 @@ public final class RuleTrials {
             RuleTerms terms = proposal.terms();
             BookingRules before = baseline.rules().get(after.scope(), terms).orElse(BookingRules.NONE);
             // The saved rules of a future period must cover the same days as the proposal that replaces them.
-            var unchanged = new SeatCommand.SetBookingRules(
+            var unchanged = new LibraryCommand.SetBookingRules(
                     proposal.scope(),
                     new TreeMap<>(before.values()),
                     new RuleTerms(before.terms().texts(), terms.days(), terms.weekdays(), ""));
@@ -162,22 +165,26 @@ public final class RuleTrials {
                     .forEach(untried::add);
             tried.add(after);
         }
-        return Result.each(
+        return Result.mapAll(
                         tried,
-                        each -> Inputs.check(Inputs.worksAt(call, each.scope().branch())))
-                .map(allowed ->
-                        replay(new Change(baseline, state, tried, List.copyOf(untried)), made(moment, since), since));
+                        each -> Inputs.check(
+                                Inputs.checkBranchAccess(call, each.scope().branch())))
+                .map(allowed -> replay(
+                        new RuleComparison(baseline, state, tried, List.copyOf(untried)),
+                        reservationsSince(input, since),
+                        since));
     }
 
     /** The states with the current and the proposed rules. */
-    private record Change(SeatState before, SeatState after, List<BookingRules> tried, List<BookingRule> untried) {}
+    private record RuleComparison(
+            LibraryState before, LibraryState after, List<BookingRules> tried, List<BookingRule> untried) {}
 
-    private SeatState withoutReservations(TrialInput moment) {
-        var state = new SeatState(gateway.machine().policy());
-        state.restore(moment.level());
-        moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
-        moment.places().forEach(state::restore);
-        moment.users().forEach(user -> state.restore(fresh(user)));
+    private LibraryState withoutReservations(TrialInput input) {
+        var state = new LibraryState(gateway.machine().policy());
+        state.restore(input.level());
+        input.seats().seats().forEach(seat -> state.restore(seat.seat()));
+        input.places().forEach(state::restore);
+        input.users().forEach(user -> state.restore(withoutHistory(user)));
         return state;
     }
 
@@ -192,8 +199,8 @@ public final class RuleTrials {
      *
      * @param position the number of earlier proposals, which keeps their periods distinct
      */
-    private SeatCommand.SetBookingRules forTrial(
-            SeatState state, SeatCommand.SetBookingRules proposal, Instant since, int position) {
+    private LibraryCommand.SetBookingRules forTrial(
+            LibraryState state, LibraryCommand.SetBookingRules proposal, Instant since, int position) {
         RuleTerms terms = proposal.terms();
         LocalDate today = state.rules().day(proposal.scope(), gateway.now());
         if (terms.days().filter(days -> days.first().isAfter(today)).isEmpty()) {
@@ -202,16 +209,16 @@ public final class RuleTrials {
         var all = new RuleTerms.Days(
                 state.rules().day(proposal.scope(), since).minusDays(PROPOSALS_MAX - position),
                 today.plusYears(1).plusDays(1));
-        return new SeatCommand.SetBookingRules(
+        return new LibraryCommand.SetBookingRules(
                 proposal.scope(),
                 proposal.values(),
                 new RuleTerms(terms.texts(), Optional.of(all), terms.weekdays(), terms.explanation()));
     }
 
     /** Returns a copy of the user without any reservation history. */
-    private static User fresh(User user) {
-        String group = user.standing().group();
-        var standing = new AccountStanding(
+    private static User withoutHistory(User user) {
+        String group = user.details().group();
+        var standing = new AccountDetails(
                 Profile.of(field -> field == ProfileField.GROUP ? group : ""),
                 List.of(),
                 List.of(),
@@ -226,40 +233,40 @@ public final class RuleTrials {
     }
 
     /** Returns the stays reserved since the given time, in order of creation. */
-    private List<Reservation> made(TrialInput moment, Instant since) {
+    private List<Reservation> reservationsSince(TrialInput input, Instant since) {
         var found = new TreeMap<Integer, Reservation>();
-        moment.seats().seats().stream()
-                .flatMap(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).stream())
+        input.seats().seats().stream()
+                .flatMap(seat -> seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).stream())
                 .filter(each -> !each.created().isBefore(since))
                 .forEach(each -> found.put(each.number(), each));
-        PastReservations.show(gateway.machine(), moment.last(), TRIED_MAX, piece -> {
-            piece.stream()
+        PastReservations.scan(gateway.machine(), input.lastReservationId(), REPLAYED_MAX, batch -> {
+            batch.stream()
                     .map(Reservation::asUsed)
-                    .filter(RuleTrial::replays)
+                    .filter(RuleTrial::isReplayable)
                     .filter(each -> !each.created().isBefore(since))
                     .forEach(each -> found.putIfAbsent(each.number(), each));
-            return piece.stream().anyMatch(each -> each.endsSearchSince(since));
+            return batch.stream().anyMatch(each -> each.wasNumberedBefore(since));
         });
         return found.values().stream()
-                .filter(each -> !each.isContinued() && !each.isNameless())
+                .filter(each -> !each.isContinued() && !each.isAnonymous())
                 .map(RuleTrial::asWholeStay)
                 .sorted(Comparator.comparing(Reservation::created))
                 .toList();
     }
 
-    private static Trial replay(Change change, List<Reservation> made, Instant since) {
+    private static Trial replay(RuleComparison change, List<Reservation> replayed, Instant since) {
         var baseline = new RuleTrial(change.before());
         var trial = new RuleTrial(change.after());
         var reasons = new TreeMap<Refusal, Integer>();
-        int number = 0;
+        int count = 0;
         long minutes = 0;
         long freed = 0;
-        for (Reservation each : made) {
-            Optional<Outcome.Rejected> refused = trial.refused(each);
-            boolean isAllowedToday = baseline.refused(each).isEmpty();
+        for (Reservation each : replayed) {
+            Optional<Outcome.Rejected> refused = trial.replay(each);
+            boolean isAllowedToday = baseline.replay(each).isEmpty();
             if (each.status() != Reservation.Status.CANCELLED
                     && change.tried().stream().anyMatch(rules -> isInScope(change.after(), rules, each))) {
-                number += 1;
+                count += 1;
                 minutes += each.slot().length().toMinutes();
                 if (refused.isPresent() && isAllowedToday) {
                     freed += each.slot().length().toMinutes();
@@ -267,17 +274,17 @@ public final class RuleTrials {
                 }
             }
         }
-        return new Trial(since, number, minutes, freed, reasons, change.untried());
+        return new Trial(since, count, minutes, freed, reasons, change.untried());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */
-    private static boolean isInScope(SeatState state, BookingRules rules, Reservation reservation) {
+    private static boolean isInScope(LibraryState state, BookingRules rules, Reservation reservation) {
         Scope scope = rules.scope();
         Optional<Seat> seat = state.seat(reservation.seat());
         String group = User.groupOf(state.user(reservation.user()));
-        return seat.filter(scope::has).isPresent()
+        return seat.filter(scope::contains).isPresent()
                 && rules.terms()
-                        .applyOn(state.rules()
+                        .appliesOn(state.rules()
                                 .day(Scope.of(seat.get()), reservation.slot().start()))
                 && (scope.group().isEmpty() || scope.group().equals(group));
     }

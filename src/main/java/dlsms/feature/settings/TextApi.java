@@ -1,11 +1,11 @@
 package dlsms.feature.settings;
 
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.integration.language.Language;
 import dlsms.integration.language.LanguageFiles;
-import dlsms.integration.language.Text;
-import dlsms.integration.language.TextCheck;
+import dlsms.integration.language.LocalizedText;
+import dlsms.integration.language.TranslationValidator;
 import dlsms.integration.language.Translations;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.DeleteTextsRequest;
@@ -55,9 +55,9 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
         Replies.send(
                 to,
                 incoming -> texts.read(incoming.read(), request.getLanguage()),
-                now -> LanguageFile.newBuilder()
+                languageState -> LanguageFile.newBuilder()
                         .setContent(ByteString.copyFrom(
-                                LanguageFiles.write(now.all().choose(now.tag()))))
+                                LanguageFiles.write(languageState.translations().choose(languageState.tag()))))
                         .build());
     }
 
@@ -72,49 +72,50 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
                 TextApi::change);
     }
 
-    private static TextsChange change(SeatCommand.SetTexts command) {
+    private static TextsChange change(LibraryCommand.SetTexts command) {
         var message = TextsChange.newBuilder().setLanguage(command.language());
         if (command.replace()) {
-            Text.group(command.texts()).keySet().stream()
+            LocalizedText.group(command.texts()).keySet().stream()
                     .filter(key -> !Translations.english().containsKey(key))
                     .forEach(message::addUnknownKeys);
         }
         return message.build();
     }
 
-    private static Texts message(LibraryTexts.Current now) {
-        String tag = now.tag();
-        Language shown = now.all().choose(tag);
-        Map<String, Text> defaults = now.all().defaults(tag).texts();
-        Map<String, Text> own = now.all().ownFile(tag);
+    private static Texts message(LibraryTexts.LanguageState languageState) {
+        String tag = languageState.tag();
+        Language shown = languageState.translations().choose(tag);
+        Map<String, LocalizedText> defaults =
+                languageState.translations().defaults(tag).texts();
+        Map<String, LocalizedText> custom = languageState.translations().customFile(tag);
         var message = Texts.newBuilder()
                 .setLanguage(tag)
                 .setBundled(!Translations.bundledFile(tag).isEmpty())
-                .putAllLanguages(now.all().names());
-        Stream.concat(defaults.keySet().stream(), own.keySet().stream())
+                .putAllLanguages(languageState.translations().names());
+        Stream.concat(defaults.keySet().stream(), custom.keySet().stream())
                 .distinct()
                 .forEach(key -> {
-                    var none = new Text(key, Map.of());
-                    message.addTexts(entry(tag, defaults.getOrDefault(key, none), own.getOrDefault(key, none))
+                    var none = new LocalizedText(key, Map.of());
+                    message.addTexts(entry(tag, defaults.getOrDefault(key, none), custom.getOrDefault(key, none))
                             .setEnglish(Translations.english()
                                     .getOrDefault(key, none)
-                                    .general())
+                                    .defaultForm())
                             .setUntranslated(shown.isUntranslated(key)));
                 });
         return message.build();
     }
 
-    private static TextEntry.Builder entry(String tag, Text usual, Text own) {
-        var entry = TextEntry.newBuilder().setKey(usual.key());
-        Text english = Translations.english().getOrDefault(usual.key(), usual);
+    private static TextEntry.Builder entry(String tag, LocalizedText defaultText, LocalizedText custom) {
+        var entry = TextEntry.newBuilder().setKey(defaultText.key());
+        LocalizedText english = Translations.english().getOrDefault(defaultText.key(), defaultText);
         for (String key : english.keysIn(tag)) {
             entry.addForms(TextForm.newBuilder()
                     .setKey(key)
-                    .setDefaultText(usual.form(key))
-                    .setOwnText(own.form(key)));
+                    .setDefaultText(defaultText.form(key))
+                    .setOwnText(custom.form(key)));
         }
-        if (!own.forms().isEmpty()) {
-            TextCheck.problem(tag, own).ifPresent(entry::setProblem);
+        if (!custom.forms().isEmpty()) {
+            TranslationValidator.validate(tag, custom).ifPresent(entry::setProblem);
         }
         return entry;
     }

@@ -1,9 +1,9 @@
 package dlsms.feature.settings;
 
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -27,12 +27,12 @@ import java.util.Optional;
 public final class TimeZones {
 
     private static final int YEARS_AHEAD = 6;
-    private static final Duration AHEAD_MIN = Duration.ofDays(4 * 365);
-    private static final Duration PACE = Duration.ofHours(1);
+    private static final Duration REMAINING_VALIDITY_MIN = Duration.ofDays(4 * 365);
+    private static final Duration RENEWAL_CHECK_INTERVAL = Duration.ofHours(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private Instant next = Instant.MIN;
+    private Instant nextCheck = Instant.MIN;
 
     public TimeZones(Gateway gateway) {
         this.gateway = gateway;
@@ -41,19 +41,20 @@ public final class TimeZones {
     /**
      * Returns a zone's offsets since the start of last year, or empty if the zone is unknown.
      *
-     * @param typed the zone's id, case-insensitive
+     * @param zoneId the zone's id, case-insensitive
      */
-    public static Optional<ZoneOffsets> table(String typed, Instant now) {
+    public static Optional<ZoneOffsets> offsetTable(String zoneId, Instant now) {
         return ZoneId.getAvailableZoneIds().stream()
-                .filter(id -> id.equalsIgnoreCase(typed.strip()))
+                .filter(id -> id.equalsIgnoreCase(zoneId.strip()))
                 .findFirst()
-                .map(id -> table(ZoneId.of(id), now.atOffset(ZoneOffset.UTC).getYear()));
+                .map(id ->
+                        offsetTable(ZoneId.of(id), now.atOffset(ZoneOffset.UTC).getYear()));
     }
 
-    private static ZoneOffsets table(ZoneId zone, int year) {
+    private static ZoneOffsets offsetTable(ZoneId zone, int year) {
         ZoneRules rules = zone.getRules();
-        Instant from = begin(year - 1);
-        Instant until = begin(year + YEARS_AHEAD);
+        Instant from = startOfYear(year - 1);
+        Instant until = startOfYear(year + YEARS_AHEAD);
         List<ZoneOffsets.Change> changes = new ArrayList<>();
         changes.add(new ZoneOffsets.Change(from, rules.getOffset(from).getTotalSeconds()));
         ZoneOffsetTransition change = rules.nextTransition(from);
@@ -66,38 +67,42 @@ public final class TimeZones {
                 zone.getId(), ZoneRulesProvider.getVersions(zone.getId()).lastKey(), changes, until);
     }
 
-    private static Instant begin(int year) {
+    private static Instant startOfYear(int year) {
         return LocalDate.of(year, 1, 1).atStartOfDay(ZoneOffset.UTC).toInstant();
     }
 
     /** Renews outdated time zone tables, at most once an hour and only on the leader. Must be called periodically. */
     public void renewIfDue() {
-        if (!gateway.node().leads() || gateway.now().isBefore(next)) {
+        if (!gateway.node().isLeader() || gateway.now().isBefore(nextCheck)) {
             return;
         }
-        next = gateway.now().plus(PACE);
-        gateway.read(Call.bySystem("", TIMEOUT), this::outdated).thenAccept(result -> {
+        nextCheck = gateway.now().plus(RENEWAL_CHECK_INTERVAL);
+        gateway.read(Call.bySystem("", TIMEOUT), this::renewedTables).thenAccept(result -> {
             if (result instanceof Result.Ok<List<ZoneOffsets>>(List<ZoneOffsets> renewed, var ignored)) {
                 renewed.forEach(zone -> gateway.propose(
                         Call.bySystem("", TIMEOUT),
-                        new SeatCommand.RenewTimeZone(zone),
+                        new LibraryCommand.RenewTimeZone(zone),
                         Outcome.class,
                         outcome -> outcome));
             }
         });
     }
 
-    private List<ZoneOffsets> outdated(SeatState state) {
+    private List<ZoneOffsets> renewedTables(LibraryState state) {
         return state.calendars().all().stream()
                 .flatMap(hours -> hours.zone().stream())
                 .distinct()
-                .flatMap(known -> table(known.zone(), gateway.now()).filter(fresh -> isBetter(fresh, known)).stream())
+                .flatMap(stored ->
+                        offsetTable(stored.zone(), gateway.now())
+                                .filter(fresh -> shouldReplace(fresh, stored))
+                                .stream())
                 .distinct()
                 .toList();
     }
 
-    private boolean isBetter(ZoneOffsets fresh, ZoneOffsets known) {
-        int newer = fresh.data().compareTo(known.data());
-        return newer > 0 || newer == 0 && known.until().isBefore(gateway.now().plus(AHEAD_MIN));
+    private boolean shouldReplace(ZoneOffsets fresh, ZoneOffsets stored) {
+        int versionOrder = fresh.data().compareTo(stored.data());
+        return versionOrder > 0
+                || versionOrder == 0 && stored.until().isBefore(gateway.now().plus(REMAINING_VALIDITY_MIN));
     }
 }

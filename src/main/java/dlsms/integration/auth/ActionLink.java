@@ -1,16 +1,16 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 
 /**
  * An action that one user can perform through a link in a message.
  *
  * @param target the id of the reservation or the offered seat
- * @param moment the reservation's end time when the message was written, or when the user joined the waitlist
- * @param until the link's expiry time
+ * @param targetTime the reservation's end time when the message was written, or when the user joined the waitlist
+ * @param expiresAt the link's expiry time
  */
-public record ActionLink(Action action, UserId user, int target, Instant moment, Instant until) {
+public record ActionLink(Action action, UserId user, int target, Instant targetTime, Instant expiresAt) {
 
     /** The kinds of action. The constants' names are part of the API. */
     public enum Action {

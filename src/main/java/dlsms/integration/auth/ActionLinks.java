@@ -1,9 +1,9 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.ActionLink.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 public final class ActionLinks {
 
     /** The path prefix of the page that describes a link's action and has the button to perform it. */
-    public static final String PAGE = "/do/";
+    public static final String PATH_PREFIX = "/do/";
 
     /** How long a link stays valid after its action is no longer possible, so that the page can explain why. */
     private static final Duration GRACE_PERIOD = Duration.ofDays(1);
 
-    private static final int KEY_BYTES = 16;
+    private static final int SIGNATURE_BYTES = 16;
     private static final int RADIX = 36;
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
             Pattern.compile("([a-z])([1-9][0-9]{0,9})-([0-9]{1,10})-([0-9a-z]{1,11})-([0-9a-z]{1,11})-[0-9a-f]{32}");
 
     private final Supplier<byte[]> secret;
@@ -43,34 +43,36 @@ public final class ActionLinks {
     }
 
     /** Returns the action links for this notice's message, most popular action first. */
-    public static List<ActionLink> of(PersonalNotice notice) {
+    public static List<ActionLink> linksFor(PersonalNotice notice) {
         return switch (notice.kind()) {
-            case SEAT_FREE -> ofOffer(notice);
+            case SEAT_FREE -> offerLinks(notice);
             case CHECK_IN_SOON ->
                 notice.isReminderWithoutCheckIn()
-                        ? ofReservation(notice, Action.GIVE_BACK)
-                        : ofReservation(notice, Action.CHECK_IN, Action.GIVE_BACK);
-            case MEETING_SOON -> notice.isReminderWithoutCheckIn() ? List.of() : ofReservation(notice, Action.CHECK_IN);
-            case ENDS_SOON -> ofReservation(notice, Action.STAY_LONGER);
-            case INVITED, MEETING_MOVED -> ofReservation(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
+                        ? reservationLinks(notice, Action.GIVE_BACK)
+                        : reservationLinks(notice, Action.CHECK_IN, Action.GIVE_BACK);
+            case MEETING_SOON ->
+                notice.isReminderWithoutCheckIn() ? List.of() : reservationLinks(notice, Action.CHECK_IN);
+            case ENDS_SOON -> reservationLinks(notice, Action.STAY_LONGER);
+            case INVITED, MEETING_MOVED ->
+                reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
             default -> List.of();
         };
     }
 
-    private static List<ActionLink> ofOffer(PersonalNotice notice) {
-        Instant until = notice.until().orElse(notice.time()).plus(GRACE_PERIOD);
+    private static List<ActionLink> offerLinks(PersonalNotice notice) {
+        Instant expiresAt = notice.until().orElse(notice.time()).plus(GRACE_PERIOD);
         return notice.since().stream()
-                .flatMap(since -> Stream.of(Action.TAKE_SEAT, Action.LEAVE_WAITLIST)
+                .flatMap(sinceTime -> Stream.of(Action.TAKE_SEAT, Action.LEAVE_WAITLIST)
                         .map(action -> new ActionLink(
                                 action,
                                 notice.user(),
                                 notice.seat().orElseThrow().value(),
-                                since,
-                                until)))
+                                sinceTime,
+                                expiresAt)))
                 .toList();
     }
 
-    private static List<ActionLink> ofReservation(PersonalNotice notice, Action... actions) {
+    private static List<ActionLink> reservationLinks(PersonalNotice notice, Action... actions) {
         return notice.reservation().stream()
                 .flatMap(reservation -> Stream.of(actions)
                         .map(action -> new ActionLink(
@@ -84,25 +86,25 @@ public final class ActionLinks {
 
     /** Returns the URL path of the link. */
     public String path(ActionLink link, User user) {
-        return PAGE + text(link, user);
+        return PATH_PREFIX + encode(link, user);
     }
 
-    private String text(ActionLink link, User user) {
+    private String encode(ActionLink link, User user) {
         String payload = link.action().letter()
                 + String.join(
                         "-",
                         link.user().toString(),
                         Integer.toString(link.target()),
-                        Long.toString(Micros.of(link.moment()), RADIX),
-                        Long.toString(Micros.of(link.until()), RADIX));
-        long since = user.standing().signedOut().map(Micros::of).orElse(0L);
-        byte[] key = Hmac.of(secret.get(), "action link\n" + payload + "\n" + since);
-        return payload + "-" + HexFormat.of().formatHex(key, 0, KEY_BYTES);
+                        Long.toString(Micros.of(link.targetTime()), RADIX),
+                        Long.toString(Micros.of(link.expiresAt()), RADIX));
+        long sinceTime = user.details().signedOutTime().map(Micros::of).orElse(0L);
+        byte[] signature = Hmac.of(secret.get(), "action link\n" + payload + "\n" + sinceTime);
+        return payload + "-" + HexFormat.of().formatHex(signature, 0, SIGNATURE_BYTES);
     }
 
     /** Parses a link without verifying it. The caller must then check it with {@link #isValid}. */
-    public static Optional<ActionLink> read(String text) {
-        Matcher parts = FORM.matcher(text);
+    public static Optional<ActionLink> parse(String text) {
+        Matcher parts = PATTERN.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -115,19 +117,24 @@ public final class ActionLinks {
                 .filter(action -> action.letter() == text.charAt(0))
                 .findFirst()
                 .map(action -> new ActionLink(
-                        action, new UserId((int) user), (int) target, moment(parts.group(4)), moment(parts.group(5))));
+                        action,
+                        new UserId((int) user),
+                        (int) target,
+                        parseTime(parts.group(4)),
+                        parseTime(parts.group(5))));
     }
 
-    private static Instant moment(String micros) {
+    private static Instant parseTime(String micros) {
         return Micros.toInstant(Long.parseLong(micros, RADIX));
     }
 
     /** Returns whether this cluster signed the link for this user and the link is still valid. */
     public boolean isValid(String text, User user, Instant now) {
-        return read(text)
-                .filter(link -> link.user().equals(user.id()) && now.isBefore(link.until()))
+        return parse(text)
+                .filter(link -> link.user().equals(user.id()) && now.isBefore(link.expiresAt()))
                 .filter(link -> MessageDigest.isEqual(
-                        text(link, user).getBytes(StandardCharsets.US_ASCII), text.getBytes(StandardCharsets.US_ASCII)))
+                        encode(link, user).getBytes(StandardCharsets.US_ASCII),
+                        text.getBytes(StandardCharsets.US_ASCII)))
                 .isPresent();
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.value.TypedText;
 import dlsms.net.gate.CallerAddress;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -26,19 +26,19 @@ public final class AttemptLimiter {
     /**
      * How long to delay a wrong-password response after many failures from an address that the account has used before.
      */
-    public static final Duration LATE = Duration.ofSeconds(2);
+    public static final Duration FAILURE_DELAY = Duration.ofSeconds(2);
 
     private static final long BUSY_RETRY_MILLIS = 500;
 
-    private final RateLimiter<CallerAddress> failuresOfAddress;
-    private final RateLimiter<Pair> failuresOfPair;
-    private final RateLimiter<String> failuresOfAccount;
+    private final RateLimiter<CallerAddress> failuresByAddress;
+    private final RateLimiter<AccountAddress> failuresByPair;
+    private final RateLimiter<String> failuresByAccount;
     private final RateLimiter<CallerAddress> registrations;
-    private final RateLimiter<CallerAddress> resetsOfAddress;
-    private final RateLimiter<String> resetsOfAccount;
-    private final RateLimiter.RecentKeys<Pair, Boolean> used = new RateLimiter.RecentKeys<>(KEYS_MAX);
-    private final Map<Object, Integer> underWay = new ConcurrentHashMap<>();
-    private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
+    private final RateLimiter<CallerAddress> resetsByAddress;
+    private final RateLimiter<String> resetsByAccount;
+    private final RateLimiter.LruMap<AccountAddress, Boolean> knownPairs = new RateLimiter.LruMap<>(KEYS_MAX);
+    private final Map<Object, Integer> inProgress = new ConcurrentHashMap<>();
+    private final Map<Limit, LongAdder> refusalCount = new EnumMap<>(Limit.class);
 
     /** The attempt limits, named as in docs/api/api.md. */
     public enum Limit {
@@ -60,85 +60,86 @@ public final class AttemptLimiter {
          */
         PASSWORDS_PER_ADDRESS("passwordsPerAddressMax", 12, Duration.ZERO);
 
-        private final String text;
-        private final int atOnce;
-        private final Duration each;
+        private final String apiName;
+        private final int burstMax;
+        private final Duration refillInterval;
 
-        Limit(String text, int atOnce, Duration each) {
-            this.text = text;
-            this.atOnce = atOnce;
-            this.each = each;
+        Limit(String apiName, int burstMax, Duration refillInterval) {
+            this.apiName = apiName;
+            this.burstMax = burstMax;
+            this.refillInterval = refillInterval;
         }
 
-        public String text() {
-            return text;
+        public String apiName() {
+            return apiName;
         }
 
-        public int atOnce() {
-            return atOnce;
+        public int burstMax() {
+            return burstMax;
         }
 
         /** Returns the interval after which one more attempt is allowed. */
-        public Duration each() {
-            return each;
+        public Duration refillInterval() {
+            return refillInterval;
         }
     }
 
-    private record Pair(String studentId, CallerAddress address) {
+    private record AccountAddress(String studentId, CallerAddress address) {
 
         /** Creates a key with a normalized student ID, so that all spellings of an ID share one limit. */
-        static Pair of(String studentId, CallerAddress address) {
-            return new Pair(studentId.length() > STUDENT_ID_CHARS_MAX ? "" : TypedText.key(studentId), address);
+        static AccountAddress of(String studentId, CallerAddress address) {
+            return new AccountAddress(
+                    studentId.length() > STUDENT_ID_CHARS_MAX ? "" : TypedText.key(studentId), address);
         }
     }
 
     /** @param nanoClock a clock like {@link System#nanoTime} */
     public AttemptLimiter(LongSupplier nanoClock) {
-        failuresOfAddress = budget(nanoClock, Limit.LOGIN_FAILURES_PER_ADDRESS);
-        failuresOfPair = budget(nanoClock, Limit.LOGIN_FAILURES);
-        failuresOfAccount = budget(nanoClock, Limit.LOGIN_FAILURES_PER_ACCOUNT);
-        registrations = budget(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
-        resetsOfAddress = budget(nanoClock, Limit.RESETS_PER_ADDRESS);
-        resetsOfAccount = budget(nanoClock, Limit.RESETS);
+        failuresByAddress = createLimiter(nanoClock, Limit.LOGIN_FAILURES_PER_ADDRESS);
+        failuresByPair = createLimiter(nanoClock, Limit.LOGIN_FAILURES);
+        failuresByAccount = createLimiter(nanoClock, Limit.LOGIN_FAILURES_PER_ACCOUNT);
+        registrations = createLimiter(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
+        resetsByAddress = createLimiter(nanoClock, Limit.RESETS_PER_ADDRESS);
+        resetsByAccount = createLimiter(nanoClock, Limit.RESETS);
         for (Limit limit : Limit.values()) {
-            refused.put(limit, new LongAdder());
+            refusalCount.put(limit, new LongAdder());
         }
     }
 
-    private static <K> RateLimiter<K> budget(LongSupplier nanoClock, Limit limit) {
-        return new RateLimiter<>(nanoClock, limit.atOnce(), limit.each(), KEYS_MAX);
+    private static <K> RateLimiter<K> createLimiter(LongSupplier nanoClock, Limit limit) {
+        return new RateLimiter<>(nanoClock, limit.burstMax(), limit.refillInterval(), KEYS_MAX);
     }
 
     /** The decision on an attempt: either allowed or refused. */
-    public sealed interface Begun {}
+    public sealed interface AttemptDecision {}
 
     /**
      * A refused attempt.
      *
      * @param retryMillis the delay before a retry
      */
-    public record Refused(Limit limit, long retryMillis) implements Begun {}
+    public record Refused(Limit limit, long retryMillis) implements AttemptDecision {}
 
     /** An allowed attempt. Must be closed when it has ended. */
-    public final class Try implements Begun, AutoCloseable {
+    public final class AllowedAttempt implements AttemptDecision, AutoCloseable {
 
-        private final Pair pair;
-        private final boolean isKnown;
-        private final boolean isFirst;
-        private volatile boolean isLookedAt;
+        private final AccountAddress pair;
+        private final boolean isKnownAddress;
+        private final boolean hasPriority;
+        private volatile boolean isCheckStarted;
 
-        private Try(Pair pair, boolean isKnown) {
+        private AllowedAttempt(AccountAddress pair, boolean isKnownAddress) {
             this.pair = pair;
-            this.isKnown = isKnown;
-            this.isFirst = isKnown && failuresOfPair.waitMillis(pair) == 0;
+            this.isKnownAddress = isKnownAddress;
+            this.hasPriority = isKnownAddress && failuresByPair.waitMillis(pair) == 0;
         }
 
         /**
          * Returns whether this attempt has priority, because the account has been used from this address before and has
          * few failures.
          */
-        public boolean isFirst() {
-            return isFirst;
+        public boolean hasPriority() {
+            return hasPriority;
         }
 
         /**
@@ -146,118 +147,119 @@ public final class AttemptLimiter {
          *
          * @return always true
          */
-        public boolean look() {
-            isLookedAt = true;
+        public boolean markCheckStarted() {
+            isCheckStarted = true;
             return true;
         }
 
         /** Returns whether the expensive password check has started. */
-        public boolean isLookedAt() {
-            return isLookedAt;
+        public boolean isCheckStarted() {
+            return isCheckStarted;
         }
 
-        public void succeeded() {
-            uses(pair.studentId(), pair.address());
+        public void recordSuccess() {
+            recordUse(pair.studentId(), pair.address());
         }
 
         /**
          * Records a failure, unless the password was never checked. Returns whether the answer must be delayed by
-         * {@link #LATE}.
+         * {@link #FAILURE_DELAY}.
          */
-        public boolean failed() {
-            if (!isLookedAt) {
+        public boolean recordFailure() {
+            if (!isCheckStarted) {
                 return false;
             }
-            boolean many = failuresOfPair.waitMillis(pair) > 0;
-            failuresOfPair.spend(pair);
-            if (!isKnown) {
-                failuresOfAddress.spend(pair.address());
-                failuresOfAccount.spend(pair.studentId());
+            boolean isOverLimit = failuresByPair.waitMillis(pair) > 0;
+            failuresByPair.consume(pair);
+            if (!isKnownAddress) {
+                failuresByAddress.consume(pair.address());
+                failuresByAccount.consume(pair.studentId());
             }
-            return many;
+            return isOverLimit;
         }
 
         @Override
         public void close() {
-            underWay.computeIfPresent(key(pair, isKnown), (key, count) -> count == 1 ? null : count - 1);
+            inProgress.computeIfPresent(
+                    concurrencyKey(pair, isKnownAddress), (key, count) -> count == 1 ? null : count - 1);
         }
     }
 
-    private static Object key(Pair pair, boolean isKnown) {
-        return isKnown ? pair : pair.address();
+    private static Object concurrencyKey(AccountAddress pair, boolean isKnownAddress) {
+        return isKnownAddress ? pair : pair.address();
     }
 
     /** Decides whether to allow a sign-in attempt. Call this before the expensive password check. */
-    public Begun logIn(String studentId, CallerAddress from) {
-        var pair = Pair.of(studentId, from);
-        boolean isKnown = isUsed(pair);
-        if (!isKnown) {
-            long ofPair = failuresOfPair.waitMillis(pair);
-            long ofAddress = failuresOfAddress.waitMillis(from);
-            long ofAccount = failuresOfAccount.waitMillis(pair.studentId());
-            if (ofPair > 0) {
-                return refuse(Limit.LOGIN_FAILURES, ofPair);
+    public AttemptDecision beginSignIn(String studentId, CallerAddress from) {
+        var pair = AccountAddress.of(studentId, from);
+        boolean isKnownAddress = isKnownPair(pair);
+        if (!isKnownAddress) {
+            long pairWaitMillis = failuresByPair.waitMillis(pair);
+            long addressWaitMillis = failuresByAddress.waitMillis(from);
+            long accountWaitMillis = failuresByAccount.waitMillis(pair.studentId());
+            if (pairWaitMillis > 0) {
+                return refuse(Limit.LOGIN_FAILURES, pairWaitMillis);
             }
-            if (ofAddress > 0) {
-                return refuse(Limit.LOGIN_FAILURES_PER_ADDRESS, ofAddress);
+            if (addressWaitMillis > 0) {
+                return refuse(Limit.LOGIN_FAILURES_PER_ADDRESS, addressWaitMillis);
             }
-            if (ofAccount > 0) {
-                return refuse(Limit.LOGIN_FAILURES_PER_ACCOUNT, ofAccount);
+            if (accountWaitMillis > 0) {
+                return refuse(Limit.LOGIN_FAILURES_PER_ACCOUNT, accountWaitMillis);
             }
         }
-        return begin(pair, isKnown);
+        return begin(pair, isKnownAddress);
     }
 
-    private Begun begin(Pair pair, boolean isKnown) {
-        int max = Limit.PASSWORDS_PER_ADDRESS.atOnce();
-        int now = underWay.merge(key(pair, isKnown), 1, Integer::sum);
-        var begun = new Try(pair, isKnown);
-        if (now > max) {
-            begun.close();
+    private AttemptDecision begin(AccountAddress pair, boolean isKnownAddress) {
+        int max = Limit.PASSWORDS_PER_ADDRESS.burstMax();
+        int concurrent = inProgress.merge(concurrencyKey(pair, isKnownAddress), 1, Integer::sum);
+        var decision = new AllowedAttempt(pair, isKnownAddress);
+        if (concurrent > max) {
+            decision.close();
             return refuse(Limit.PASSWORDS_PER_ADDRESS, BUSY_RETRY_MILLIS);
         }
-        return begun;
+        return decision;
     }
 
     /** Decides whether to allow a registration. Call this before the expensive hashing of the password. */
-    public Begun register(CallerAddress from) {
+    public AttemptDecision beginRegistration(CallerAddress from) {
         long millis = registrations.waitMillis(from);
         if (millis > 0) {
             return refuse(Limit.REGISTRATIONS_PER_ADDRESS, millis);
         }
-        Begun begun = begin(new Pair("", from), false);
-        if (begun instanceof Try) {
-            registrations.spend(from);
+        AttemptDecision decision = begin(new AccountAddress("", from), false);
+        if (decision instanceof AllowedAttempt) {
+            registrations.consume(from);
         }
-        return begun;
+        return decision;
     }
 
     /** Counts a request for a reset code, or refuses it. Unknown student IDs count like known ones. */
     public synchronized Optional<Refused> requestReset(String studentId, CallerAddress from) {
-        String account = Pair.of(studentId, from).studentId();
-        long ofAddress = resetsOfAddress.waitMillis(from);
-        long ofAccount = resetsOfAccount.waitMillis(account);
-        if (ofAddress > 0) {
-            return Optional.of(refuse(Limit.RESETS_PER_ADDRESS, ofAddress));
+        String account = AccountAddress.of(studentId, from).studentId();
+        long addressWaitMillis = resetsByAddress.waitMillis(from);
+        long accountWaitMillis = resetsByAccount.waitMillis(account);
+        if (addressWaitMillis > 0) {
+            return Optional.of(refuse(Limit.RESETS_PER_ADDRESS, addressWaitMillis));
         }
-        if (ofAccount > 0) {
-            return Optional.of(refuse(Limit.RESETS, ofAccount));
+        if (accountWaitMillis > 0) {
+            return Optional.of(refuse(Limit.RESETS, accountWaitMillis));
         }
-        resetsOfAddress.spend(from);
-        resetsOfAccount.spend(account);
+        resetsByAddress.consume(from);
+        resetsByAccount.consume(account);
         return Optional.empty();
     }
 
     /** Forgets an account's wrong passwords, after its owner has set a new one from this address. */
-    public void forgive(String studentId, CallerAddress from) {
-        var pair = Pair.of(studentId, from);
-        failuresOfPair.forget(pair);
-        failuresOfAccount.forget(pair.studentId());
-        uses(studentId, from);
+    public void resetFailures(String studentId, CallerAddress from) {
+        var pair = AccountAddress.of(studentId, from);
+        failuresByPair.reset(pair);
+        failuresByAccount.reset(pair.studentId());
+        recordUse(studentId, from);
     }
 
     private Refused refuse(Limit limit, long retryMillis) {
-        refused.get(limit).increment();
+        refusalCount.get(limit).increment();
         return new Refused(limit, retryMillis);
     }
 
@@ -265,21 +267,21 @@ public final class AttemptLimiter {
      * Records that a signed-in user made a request from this address. The sign-in itself may have happened on another
      * node or up to a day ago.
      */
-    public void uses(String studentId, CallerAddress from) {
-        var pair = Pair.of(studentId, from);
-        synchronized (used) {
-            used.put(pair, true);
+    public void recordUse(String studentId, CallerAddress from) {
+        var pair = AccountAddress.of(studentId, from);
+        synchronized (knownPairs) {
+            knownPairs.put(pair, true);
         }
     }
 
-    private boolean isUsed(Pair pair) {
-        synchronized (used) {
-            return used.get(pair) != null;
+    private boolean isKnownPair(AccountAddress pair) {
+        synchronized (knownPairs) {
+            return knownPairs.get(pair) != null;
         }
     }
 
     /** Returns the number of attempts that this limit has refused since the node started. */
-    public long refused(Limit limit) {
-        return refused.get(limit).sum();
+    public long refusalCount(Limit limit) {
+        return refusalCount.get(limit).sum();
     }
 }

@@ -1,9 +1,9 @@
 package dlsms.integration.auth;
 
 import com.eatthepath.otp.HmacOneTimePasswordGenerator;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.User;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
@@ -57,23 +57,23 @@ public final class Authenticators {
         byte[] random = new byte[SEED_BYTES];
         RANDOM.nextBytes(random);
         String seed =
-                prefix(secrets.apply(user.id()).getFirst()) + HexFormat.of().formatHex(random);
+                seedPrefix(secrets.apply(user.id()).getFirst()) + HexFormat.of().formatHex(random);
         String secret = Base32.toBase32String(secret(user.id(), seed).orElseThrow());
-        String issuer = encoded(library);
+        String issuer = encodeLabel(library);
         return new Setup(
                 seed,
                 secret,
-                "otpauth://totp/" + issuer + ":" + encoded(user.studentId()) + "?secret=" + secret + "&issuer="
+                "otpauth://totp/" + issuer + ":" + encodeLabel(user.studentId()) + "?secret=" + secret + "&issuer="
                         + issuer);
     }
 
     // Apps split the label at its first colon, even an encoded one.
-    private static String encoded(String text) {
+    private static String encodeLabel(String text) {
         return URLEncoder.encode(text.replace(':', ' '), StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** Returns the time step of a code, or 0 if it is wrong. The app's clock may be one step ahead or behind. */
-    public long step(UserId user, String seed, String typed, Instant now) {
+    public long matchingStep(UserId user, String seed, String typed, Instant now) {
         byte[] digits = TypedText.clean(typed).replace(" ", "").getBytes(StandardCharsets.UTF_8);
         long current = now.getEpochSecond() / STEP_SECONDS;
         return secret(user, seed).stream()
@@ -98,12 +98,12 @@ public final class Authenticators {
     /** Returns empty if the seed was made with a secret that the cluster no longer has. */
     private Optional<byte[]> secret(UserId user, String seed) {
         return secrets.apply(user).stream()
-                .filter(secret -> seed.startsWith(prefix(secret)))
+                .filter(secret -> seed.startsWith(seedPrefix(secret)))
                 .findFirst()
                 .map(secret -> Arrays.copyOf(Hmac.of(secret, "second factor\n" + user + "\n" + seed), SECRET_BYTES));
     }
 
-    private static String prefix(byte[] secret) {
-        return TokenKeys.Key.printOf(secret) + "-";
+    private static String seedPrefix(byte[] secret) {
+        return TokenKeys.Key.fingerprintOf(secret) + "-";
     }
 }

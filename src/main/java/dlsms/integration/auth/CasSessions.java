@@ -1,7 +1,7 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.UserId;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class CasSessions {
     private static final Duration LIFETIME = Tokens.LIFETIME;
 
     private static final int SECONDS_DIGITS_MAX = 12;
-    private static final Pattern NAME = Pattern.compile("([0-9]{1,9})-([0-9]{1,12}|[0-9]{16,18})-[0-9a-f]{64}");
+    private static final Pattern NAME_PATTERN = Pattern.compile("([0-9]{1,9})-([0-9]{1,12}|[0-9]{16,18})-[0-9a-f]{64}");
 
     private final Supplier<List<byte[]>> secrets;
     private final InstantSource clock;
@@ -36,33 +36,33 @@ public final class CasSessions {
     }
 
     /** A session, identified by its user and the time of the sign-in. */
-    public record Named(UserId user, Instant signIn) {}
+    public record Session(UserId user, Instant signIn) {}
 
     /** Creates the name of a session. Returns empty if there is no secret yet. */
-    public Optional<String> name(Named named) {
+    public Optional<String> createName(Session casSession) {
         // A time with a fraction of a second is written in microseconds, which earlier releases can't read.
-        Instant end = named.signIn().plus(LIFETIME);
-        String session = named.user().value() + "-" + (end.getNano() == 0 ? end.getEpochSecond() : Micros.of(end));
-        return secrets.get().stream().findFirst().map(secret -> signed(session, secret));
+        Instant end = casSession.signIn().plus(LIFETIME);
+        String session = casSession.user().value() + "-" + (end.getNano() == 0 ? end.getEpochSecond() : Micros.of(end));
+        return secrets.get().stream().findFirst().map(secret -> sign(session, secret));
     }
 
-    private static String signed(String session, byte[] secret) {
+    private static String sign(String session, byte[] secret) {
         return session + "-" + HexFormat.of().formatHex(Hmac.of(secret, "cas session\n" + session));
     }
 
     /** Returns the session with this name, or empty if the name is forged or has expired. */
-    public Optional<Named> session(String name) {
-        Matcher parts = NAME.matcher(name);
+    public Optional<Session> verify(String name) {
+        Matcher parts = NAME_PATTERN.matcher(name);
         if (!parts.matches() || clock.instant().isAfter(expiry(parts))) {
             return Optional.empty();
         }
-        byte[] shown = name.getBytes(StandardCharsets.US_ASCII);
+        byte[] presented = name.getBytes(StandardCharsets.US_ASCII);
         String session = parts.group(1) + "-" + parts.group(2);
         return secrets.get().stream()
-                .map(secret -> signed(session, secret).getBytes(StandardCharsets.US_ASCII))
-                .filter(own -> MessageDigest.isEqual(own, shown))
+                .map(secret -> sign(session, secret).getBytes(StandardCharsets.US_ASCII))
+                .filter(expected -> MessageDigest.isEqual(expected, presented))
                 .findFirst()
-                .map(own -> new Named(
+                .map(expected -> new Session(
                         new UserId(Integer.parseInt(parts.group(1))),
                         expiry(parts).minus(LIFETIME)));
     }

@@ -7,10 +7,10 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.StaffRole;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,10 +30,10 @@ public final class ConfirmationTokens {
      * The default lifetime. The node calls CreateSession immediately, so the lifetime only has to allow for a slow
      * cluster.
      */
-    static final Duration LIFETIME = Duration.ofSeconds(60);
+    static final Duration DEFAULT_LIFETIME = Duration.ofSeconds(60);
 
     /** The token lifetime when the user must enter an account's password to link it to their identity. */
-    public static final Duration TYPING = Duration.ofMinutes(10);
+    public static final Duration ACCOUNT_LINK_LIFETIME = Duration.ofMinutes(10);
 
     private static final String PURPOSE = "confirmation of a person by the university";
     private static final String ISSUER = "identity_issuer";
@@ -58,7 +58,7 @@ public final class ConfirmationTokens {
 
     /** Issues a token with the default lifetime. Returns empty if there is no secret yet. */
     public Optional<String> issue(Person person) {
-        return issue(person, LIFETIME);
+        return issue(person, DEFAULT_LIFETIME);
     }
 
     /** @param lifetime the time after which the token expires */
@@ -76,20 +76,20 @@ public final class ConfirmationTokens {
                         .claim(BRANCHES, given.branches())
                         .claim(EVERYWHERE, given.everywhere()));
         person.email().ifPresent(email -> claims.claim(EMAIL, email));
-        return secrets.get().stream().findFirst().map(secret -> signed(claims.build(), secret));
+        return secrets.get().stream().findFirst().map(secret -> sign(claims.build(), secret));
     }
 
-    private static String signed(JWTClaimsSet claims, byte[] secret) {
+    private static String sign(JWTClaimsSet claims, byte[] secret) {
         var token = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims);
         try {
-            token.sign(new MACSigner(key(secret)));
+            token.sign(new MACSigner(deriveKey(secret)));
         } catch (JOSEException e) {
             throw new IllegalStateException("HS256 is in every JDK", e);
         }
         return token.serialize();
     }
 
-    private static byte[] key(byte[] secret) {
+    private static byte[] deriveKey(byte[] secret) {
         return Hmac.of(secret, PURPOSE);
     }
 
@@ -97,31 +97,31 @@ public final class ConfirmationTokens {
      * Returns the person in a confirmation token, or empty if the token has expired or is of another type, such as an
      * ID token.
      */
-    public Optional<Person> read(String text) {
+    public Optional<Person> verify(String text) {
         try {
             var token = SignedJWT.parse(text);
-            if (!JWSAlgorithm.HS256.equals(token.getHeader().getAlgorithm()) || !isOurs(token)) {
+            if (!JWSAlgorithm.HS256.equals(token.getHeader().getAlgorithm()) || !hasValidSignature(token)) {
                 return Optional.empty();
             }
             JWTClaimsSet claims = token.getJWTClaimsSet();
             return clock.instant().isBefore(claims.getExpirationTime().toInstant())
-                    ? Optional.of(person(claims))
+                    ? Optional.of(toPerson(claims))
                     : Optional.empty();
         } catch (ParseException | JOSEException e) {
             return Optional.empty();
         }
     }
 
-    private boolean isOurs(SignedJWT token) throws JOSEException {
+    private boolean hasValidSignature(SignedJWT token) throws JOSEException {
         for (byte[] secret : secrets.get()) {
-            if (token.verify(new MACVerifier(key(secret)))) {
+            if (token.verify(new MACVerifier(deriveKey(secret)))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static Person person(JWTClaimsSet claims) throws ParseException {
+    private static Person toPerson(JWTClaimsSet claims) throws ParseException {
         String issuer = claims.getStringClaim(ISSUER);
         return new Person(
                 issuer == null
@@ -132,10 +132,10 @@ public final class ConfirmationTokens {
                 Optional.ofNullable(claims.getStringClaim(GROUP)),
                 Optional.ofNullable(claims.getStringClaim(ROLE)).map(Role::valueOf),
                 Optional.ofNullable(claims.getStringClaim(EMAIL)),
-                assignment(claims));
+                toAssignment(claims));
     }
 
-    private static Optional<Assignment> assignment(JWTClaimsSet claims) throws ParseException {
+    private static Optional<Assignment> toAssignment(JWTClaimsSet claims) throws ParseException {
         String role = claims.getStringClaim(STAFF_ROLE);
         return role == null
                 ? Optional.empty()

@@ -1,9 +1,9 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,69 +49,71 @@ public final class DeviceKeys {
     }
 
     /** The content of a screen's or a gate's key. */
-    public record Device(Kind kind, User account, Scope place, Instant until) {}
+    public record Device(Kind kind, User account, Scope place, Instant expiresAt) {}
 
     /** The content of a door lock's or a calendar's key. */
-    public record RoomDevice(Kind kind, User account, SeatId room, Instant until) {}
+    public record RoomDevice(Kind kind, User account, SeatId room, Instant expiresAt) {}
 
     /** A verified key, with the parts that say where it is valid. */
-    private record Verified(User account, Instant until, List<String> location) {}
+    private record VerifiedKey(User account, Instant expiresAt, List<String> location) {}
 
-    public String write(Device device) {
-        return write(
+    public String issue(Device device) {
+        return issue(
                 device.kind(),
                 device.account(),
-                device.until(),
+                device.expiresAt(),
                 device.place().branch(),
                 device.place().area());
     }
 
-    public String write(RoomDevice device) {
-        return write(
+    public String issue(RoomDevice device) {
+        return issue(
                 device.kind(),
                 device.account(),
-                device.until(),
+                device.expiresAt(),
                 Integer.toString(device.room().value()));
     }
 
-    private String write(Kind kind, User account, Instant until, String... location) {
-        Stream<String> common = Stream.of(kind.name(), account.id().toString(), Long.toString(until.getEpochSecond()));
-        return texts(secrets.apply(account.id()).getFirst())
-                .write(Stream.concat(common, Stream.of(location)).toList(), signedOut(account));
+    private String issue(Kind kind, User account, Instant expiresAt, String... location) {
+        Stream<String> common =
+                Stream.of(kind.name(), account.id().toString(), Long.toString(expiresAt.getEpochSecond()));
+        return codec(secrets.apply(account.id()).getFirst())
+                .encode(Stream.concat(common, Stream.of(location)).toList(), signOutMarker(account));
     }
 
-    private static SignedTexts texts(byte[] secret) {
-        return new SignedTexts(() -> secret, "device key");
+    private static SignedTokenCodec codec(byte[] secret) {
+        return new SignedTokenCodec(() -> secret, "device key");
     }
 
-    private static String signedOut(User account) {
-        return account.standing().signedOut().map(Instant::toString).orElse("");
+    private static String signOutMarker(User account) {
+        return account.details().signedOutTime().map(Instant::toString).orElse("");
     }
 
     /** Returns the key's device, or empty if the input is not a valid key for this device type. */
-    public Optional<Device> read(String typed, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
-        return verify(typed, kind, accounts, now)
+    public Optional<Device> read(String input, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
+        return verify(input, kind, accounts, now)
                 .map(key -> new Device(
                         kind,
                         key.account(),
                         new Scope(key.location().get(0), key.location().get(1)),
-                        key.until()));
+                        key.expiresAt()));
     }
 
     /** Like {@link #read}, for the kinds that belong to a room. */
     public Optional<RoomDevice> readRoom(
-            String typed, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
-        return verify(typed, kind, accounts, now)
+            String input, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
+        return verify(input, kind, accounts, now)
                 .map(key -> new RoomDevice(
                         kind,
                         key.account(),
                         new SeatId(Integer.parseInt(key.location().getFirst())),
-                        key.until()));
+                        key.expiresAt()));
     }
 
-    private Optional<Verified> verify(String typed, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
-        String key = typed.strip();
-        List<String> parts = SignedTexts.read(key);
+    private Optional<VerifiedKey> verify(
+            String input, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
+        String key = input.strip();
+        List<String> parts = SignedTokenCodec.decodeUnverified(key);
         if (parts.size() != (kind.belongsToRoom() ? PARTS_WITH_ROOM : PARTS_WITH_PLACE)
                 || !parts.get(0).equals(kind.name())
                 || !parts.get(1).matches("[1-9][0-9]{0,8}")) {
@@ -119,9 +121,9 @@ public final class DeviceKeys {
         }
         return accounts.apply(new UserId(Integer.parseInt(parts.get(1))))
                 .filter(account -> secrets.apply(account.id()).stream()
-                        .anyMatch(secret -> texts(secret).isSigned(key, signedOut(account))))
-                .map(account -> new Verified(
+                        .anyMatch(secret -> codec(secret).verify(key, signOutMarker(account))))
+                .map(account -> new VerifiedKey(
                         account, Instant.ofEpochSecond(Long.parseLong(parts.get(2))), parts.subList(3, parts.size())))
-                .filter(verified -> now.isBefore(verified.until()));
+                .filter(verified -> now.isBefore(verified.expiresAt()));
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.value.TypedText;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -19,14 +19,14 @@ public final class EmailCodes {
     /** The minimum lifetime of a code. The maximum is twice as long. */
     private static final Duration STEP = Duration.ofMinutes(30);
 
-    private static final int CODES = 1_000_000;
+    private static final int CODE_COUNT = 1_000_000;
 
     /** The maximum number of accounts that each rate limiter tracks. */
     private static final int KEYS_MAX = 50_000;
 
     private final Supplier<byte[]> secret;
-    private final RateLimiter<UserId> sent;
-    private final RateLimiter<UserId> wrong;
+    private final RateLimiter<UserId> sendLimiter;
+    private final RateLimiter<UserId> wrongCodeLimiter;
 
     /** The per-account rate limits, with their names in docs/api/api.md. */
     public enum Limit {
@@ -35,18 +35,18 @@ public final class EmailCodes {
         /** The limit on wrong codes entered. */
         WRONG("wrongEmailCodesMax", 10, Duration.ofMinutes(1));
 
-        private final String text;
-        private final int atOnce;
-        private final Duration each;
+        private final String apiName;
+        private final int burstMax;
+        private final Duration refillInterval;
 
-        Limit(String text, int atOnce, Duration each) {
-            this.text = text;
-            this.atOnce = atOnce;
-            this.each = each;
+        Limit(String apiName, int burstMax, Duration refillInterval) {
+            this.apiName = apiName;
+            this.burstMax = burstMax;
+            this.refillInterval = refillInterval;
         }
 
-        public String text() {
-            return text;
+        public String apiName() {
+            return apiName;
         }
     }
 
@@ -56,8 +56,9 @@ public final class EmailCodes {
      */
     public EmailCodes(Supplier<byte[]> secret, LongSupplier nanoClock) {
         this.secret = secret;
-        this.sent = new RateLimiter<>(nanoClock, Limit.SENT.atOnce, Limit.SENT.each, KEYS_MAX);
-        this.wrong = new RateLimiter<>(nanoClock, Limit.WRONG.atOnce, Limit.WRONG.each, KEYS_MAX);
+        this.sendLimiter = new RateLimiter<>(nanoClock, Limit.SENT.burstMax, Limit.SENT.refillInterval, KEYS_MAX);
+        this.wrongCodeLimiter =
+                new RateLimiter<>(nanoClock, Limit.WRONG.burstMax, Limit.WRONG.refillInterval, KEYS_MAX);
     }
 
     /** Returns the account's remaining wait under this limit, or 0 if it is not rate-limited. */
@@ -66,19 +67,19 @@ public final class EmailCodes {
     }
 
     /** Counts one event against the account's limit. */
-    public void count(Limit limit, UserId user) {
-        limiter(limit).spend(user);
+    public void consume(Limit limit, UserId user) {
+        limiter(limit).consume(user);
     }
 
-    /** Reverses {@link #count}. */
+    /** Reverses {@link #consume}. */
     public void refund(Limit limit, UserId user) {
         limiter(limit).refund(user);
     }
 
     private RateLimiter<UserId> limiter(Limit limit) {
         return switch (limit) {
-            case SENT -> sent;
-            case WRONG -> wrong;
+            case SENT -> sendLimiter;
+            case WRONG -> wrongCodeLimiter;
         };
     }
 
@@ -89,16 +90,17 @@ public final class EmailCodes {
 
     private String code(UserId user, String email, long step) {
         byte[] mac = Hmac.of(secret.get(), "mail code\n" + user + "\n" + TypedText.clean(email) + "\n" + step);
-        return "%06d".formatted(Long.remainderUnsigned(ByteBuffer.wrap(mac).getLong(), CODES));
+        return "%06d".formatted(Long.remainderUnsigned(ByteBuffer.wrap(mac).getLong(), CODE_COUNT));
     }
 
     /** Returns whether the typed code is valid for this user and email address. Ignores whitespace. */
-    public boolean isCode(UserId user, String email, String typed, Instant now) {
+    public boolean isValid(UserId user, String email, String typed, Instant now) {
         String digits = typed.replaceAll("\\s", "");
-        return isSame(code(user, email, now), digits) | isSame(code(user, email, now.minus(STEP)), digits);
+        return constantTimeEquals(code(user, email, now), digits)
+                | constantTimeEquals(code(user, email, now.minus(STEP)), digits);
     }
 
-    private static boolean isSame(String code, String typed) {
+    private static boolean constantTimeEquals(String code, String typed) {
         return MessageDigest.isEqual(code.getBytes(StandardCharsets.US_ASCII), typed.getBytes(StandardCharsets.UTF_8));
     }
 }

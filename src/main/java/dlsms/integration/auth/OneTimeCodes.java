@@ -1,6 +1,6 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.value.TypedText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -13,10 +13,10 @@ import java.util.Locale;
 public final class OneTimeCodes {
 
     /** The alphabet of the codes, which omits easily confused characters. */
-    private static final String LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+    private static final String ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
-    private static final int LETTERS_MAX = 12;
-    private static final int GROUP = 4;
+    private static final int CODE_LENGTH = 12;
+    private static final int GROUP_LENGTH = 4;
 
     private final byte[] secret;
 
@@ -30,11 +30,12 @@ public final class OneTimeCodes {
      *
      * @param request the request id, or a random string
      */
-    public String code(String request, String studentId) {
-        byte[] drawn = mac("one-time code\n" + request, studentId);
+    public String create(String request, String studentId) {
+        byte[] bytes = mac("one-time code\n" + request, studentId);
         var code = new StringBuilder();
-        for (int i = 0; i < LETTERS_MAX; i++) {
-            code.append(i > 0 && i % GROUP == 0 ? "-" : "").append(LETTERS.charAt(drawn[i] & (LETTERS.length() - 1)));
+        for (int i = 0; i < CODE_LENGTH; i++) {
+            code.append(i > 0 && i % GROUP_LENGTH == 0 ? "-" : "")
+                    .append(ALPHABET.charAt(bytes[i] & (ALPHABET.length() - 1)));
         }
         return code.toString();
     }

@@ -1,7 +1,7 @@
 package dlsms.integration.auth;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.value.TypedText;
 import dlsms.threads.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -37,17 +37,17 @@ public final class Passwords implements AutoCloseable {
     public static final int PASSWORD_CHARS_MIN = 8;
 
     /** The maximum number of queued passwords per thread and lane, which is about five seconds of work. */
-    public static final int WAITING_PER_THREAD_MAX = 16;
+    public static final int QUEUED_PER_THREAD_MAX = 16;
 
     // A dummy hash that is checked for unknown users, so that the response time doesn't reveal whether a user exists.
     private static final String DUMMY_HASH = "$2b$%02d$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
 
-    private final SecureRandom dice = new SecureRandom();
+    private final SecureRandom secureRandom = new SecureRandom();
     private final ThreadPoolExecutor pool;
-    private final int waitingMax;
+    private final int queuedMax;
     private final int cost;
-    private final AtomicLong tasks = new AtomicLong();
-    private final Map<Lane, AtomicInteger> waiting = new EnumMap<>(Map.of(
+    private final AtomicLong taskSequence = new AtomicLong();
+    private final Map<Lane, AtomicInteger> queuedByLane = new EnumMap<>(Map.of(
             Lane.FIRST, new AtomicInteger(),
             Lane.ANYBODY, new AtomicInteger()));
 
@@ -85,7 +85,7 @@ public final class Passwords implements AutoCloseable {
     /** @param cost a lower work factor, for tests that sign in often */
     Passwords(int threads, int cost) {
         this.cost = cost;
-        waitingMax = threads * WAITING_PER_THREAD_MAX;
+        queuedMax = threads * QUEUED_PER_THREAD_MAX;
         pool = new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -99,14 +99,14 @@ public final class Passwords implements AutoCloseable {
      * Checks a password against a hash. Without a hash, the check takes just as long and yields false. The future
      * completes on a pool thread.
      *
-     * @param wanted returns false if the caller has disconnected, which skips the check and yields false
+     * @param isStillNeeded returns false if the caller has disconnected, which skips the check and yields false
      * @return the future result, or empty if the queue is full
      */
     public Optional<CompletableFuture<Boolean>> matches(
-            Lane lane, String password, Optional<String> hash, BooleanSupplier wanted) {
+            Lane lane, String password, Optional<String> hash, BooleanSupplier isStillNeeded) {
         return submit(
                 lane,
-                () -> wanted.getAsBoolean()
+                () -> isStillNeeded.getAsBoolean()
                         && Stream.of(password, normalize(password)).distinct().anyMatch(each -> check(each, hash)));
     }
 
@@ -123,15 +123,15 @@ public final class Passwords implements AutoCloseable {
     }
 
     /**
-     * Hashes a password for storage. The same {@code repeatable} and password give the same hash, so that a retried
+     * Hashes a password for storage. The same {@code saltSource} and password give the same hash, so that a retried
      * request has the same body. The future completes on a pool thread.
      *
-     * @param repeatable a secret source for the salt that differs for each user, or empty for a random salt
+     * @param saltSource a secret source for the salt that differs for each user, or empty for a random salt
      * @return the future hash, or empty if the queue is full
      */
-    public Optional<CompletableFuture<String>> hash(Lane lane, String password, Optional<byte[]> repeatable) {
+    public Optional<CompletableFuture<String>> hash(Lane lane, String password, Optional<byte[]> saltSource) {
         byte[] bytes = normalize(password).getBytes(StandardCharsets.UTF_8);
-        byte[] salt = repeatable.orElseGet(this::random);
+        byte[] salt = saltSource.orElseGet(this::randomSalt);
         return submit(
                 lane,
                 () -> new String(
@@ -141,8 +141,8 @@ public final class Passwords implements AutoCloseable {
     }
 
     /** Derives the salt for a repeatable hash. The salt can't be guessed without the secret. */
-    public static byte[] salt(byte[] secret, String whose, String requestId) {
-        return Hmac.of(secret, "password salt\n" + whose + "\n" + requestId);
+    public static byte[] deriveSalt(byte[] secret, String owner, String requestId) {
+        return Hmac.of(secret, "password salt\n" + owner + "\n" + requestId);
     }
 
     /** Stops the pool and drops all queued work. */
@@ -164,26 +164,26 @@ public final class Passwords implements AutoCloseable {
         return verified && fits && hash.isPresent();
     }
 
-    private byte[] random() {
+    private byte[] randomSalt() {
         byte[] salt = new byte[BCrypt.SALT_LENGTH];
-        dice.nextBytes(salt);
+        secureRandom.nextBytes(salt);
         return salt;
     }
 
     private <T> Optional<CompletableFuture<T>> submit(Lane lane, Supplier<T> work) {
-        AtomicInteger others = waiting.get(lane);
-        if (others.getAndUpdate(now -> now < waitingMax ? now + 1 : now) >= waitingMax) {
+        AtomicInteger queued = queuedByLane.get(lane);
+        if (queued.getAndUpdate(count -> count < queuedMax ? count + 1 : count) >= queuedMax) {
             return Optional.empty();
         }
-        var done = new CompletableFuture<T>();
+        var result = new CompletableFuture<T>();
         // Priority tasks can overtake other tasks only a bounded number of times, which prevents starvation.
-        long order = tasks.getAndIncrement() + (lane == Lane.FIRST ? 0 : waitingMax);
+        long order = taskSequence.getAndIncrement() + (lane == Lane.FIRST ? 0 : queuedMax);
         try {
             pool.execute(new Task(order, () -> {
-                others.decrementAndGet();
-                done.completeAsync(work, Runnable::run);
+                queued.decrementAndGet();
+                result.completeAsync(work, Runnable::run);
             }));
-            return Optional.of(done);
+            return Optional.of(result);
         } catch (RejectedExecutionException e) {
             return Optional.empty(); // the pool is closed
         }

@@ -1,9 +1,9 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Role;
 import java.util.Optional;
 
 /**
@@ -55,7 +55,7 @@ public record Person(
      * Returns this person merged with data from a second service. The identity and student ID come from {@code known},
      * and so do any other values that are missing here.
      */
-    public Person with(Person known) {
+    public Person mergeWith(Person known) {
         return new Person(
                 known.identity(),
                 known.studentId(),
@@ -66,7 +66,7 @@ public record Person(
                 assignment.or(known::assignment));
     }
 
-    public Person assigned(Optional<Assignment> other) {
+    public Person withAssignment(Optional<Assignment> other) {
         return new Person(identity, studentId, name, group, role, email, other);
     }
 }

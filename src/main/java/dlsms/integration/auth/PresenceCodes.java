@@ -1,7 +1,7 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.Micros;
 import dlsms.net.gate.CallerAddress;
 import java.nio.ByteBuffer;
 import java.text.Normalizer;
@@ -20,39 +20,39 @@ public final class PresenceCodes {
     public static final Duration STEP = Duration.ofSeconds(30);
 
     /** How long the ticket issued for a scanned code is valid. It leaves the user time to sign in. */
-    public static final Duration TICKET = Duration.ofMinutes(10);
+    public static final Duration TICKET_LIFETIME = Duration.ofMinutes(10);
 
     /** A code is accepted in its own step and the next two, which is 90 seconds. */
-    private static final int STEPS_ACCEPTED = 3;
+    private static final int VALID_STEPS = 3;
 
     /** The number of time steps during which an expired code is reported as too old rather than wrong. */
-    private static final int STEPS_KNOWN = 40;
+    private static final int RECOGNIZED_STEPS = 40;
 
-    private static final int DIGITS_VALUES = 1_000_000;
+    private static final int CODE_COUNT = 1_000_000;
 
     private final Supplier<byte[]> secret;
-    private final SignedTexts scanned;
-    private final SignedTexts tickets;
+    private final SignedTokenCodec scanCodec;
+    private final SignedTokenCodec ticketCodec;
 
     public PresenceCodes(Supplier<byte[]> secret) {
         this.secret = secret;
-        this.scanned = new SignedTexts(secret, "screen code");
-        this.tickets = new SignedTexts(secret, "scan ticket");
+        this.scanCodec = new SignedTokenCodec(secret, "screen code");
+        this.ticketCodec = new SignedTokenCodec(secret, "scan ticket");
     }
 
     /** The result of checking a code or a ticket. */
-    public sealed interface Check {
+    public sealed interface CheckResult {
 
         /**
          * The code is valid.
          *
          * @param time when the user saw the screen
          */
-        record Valid(Scope place, Instant time) implements Check {}
+        record Valid(Scope place, Instant time) implements CheckResult {}
 
-        record TooOld() implements Check {}
+        record TooOld() implements CheckResult {}
 
-        record Wrong() implements Check {}
+        record Wrong() implements CheckResult {}
     }
 
     private static long step(Instant moment) {
@@ -60,7 +60,7 @@ public final class PresenceCodes {
     }
 
     /** Returns the time until the next code. */
-    public static Duration left(Instant now) {
+    public static Duration timeToNextCode(Instant now) {
         return STEP.minusMillis(now.toEpochMilli() % STEP.toMillis());
     }
 
@@ -72,7 +72,7 @@ public final class PresenceCodes {
     private String digits(Scope place, long step) {
         byte[] mac = Hmac.of(secret.get(), String.join("\n", "screen digits", place.branch(), place.area(), "" + step));
         String value =
-                Long.toString(DIGITS_VALUES + Math.floorMod(ByteBuffer.wrap(mac).getLong(), DIGITS_VALUES));
+                Long.toString(CODE_COUNT + Math.floorMod(ByteBuffer.wrap(mac).getLong(), CODE_COUNT));
         return value.substring(1);
     }
 
@@ -80,60 +80,64 @@ public final class PresenceCodes {
      * Returns the code that users scan. It is too long to guess, so it can be checked before the user has signed in.
      */
     public String scanCode(Scope place, Instant now) {
-        return scanned.write(List.of(place.branch(), place.area(), Long.toString(step(now))), "");
+        return scanCodec.encode(List.of(place.branch(), place.area(), Long.toString(step(now))), "");
     }
 
     /** Checks typed digits, a scanned code or a ticket against the area's screens and the branch-wide screens. */
-    public Check check(String code, Scope area, CallerAddress from, Instant now) {
+    public CheckResult check(String code, Scope area, CallerAddress from, Instant now) {
         if (code.indexOf('.') < 0) {
             return checkDigits(Normalizer.normalize(code, Normalizer.Form.NFKC).replaceAll("[\\s-]", ""), area, now);
         }
-        Check asScanned = checkScanned(code, now);
-        Check found = asScanned instanceof Check.Wrong ? checkTicket(code, from, now) : asScanned;
-        return found instanceof Check.Valid valid && !valid.place().holds(area) ? new Check.Wrong() : found;
+        CheckResult asScanned = checkScanned(code, now);
+        CheckResult found = asScanned instanceof CheckResult.Wrong ? checkTicket(code, from, now) : asScanned;
+        return found instanceof CheckResult.Valid valid && !valid.place().encloses(area)
+                ? new CheckResult.Wrong()
+                : found;
     }
 
-    private Check checkDigits(String typed, Scope area, Instant now) {
+    private CheckResult checkDigits(String typed, Scope area, Instant now) {
         // The clock of the node that created the code may be slightly ahead.
         long newest = step(now.plusSeconds(1));
-        for (long step = newest; step > newest - STEPS_KNOWN; step--) {
+        for (long step = newest; step > newest - RECOGNIZED_STEPS; step--) {
             for (Scope place : List.of(area, new Scope(area.branch(), ""))) {
                 if (digits(place, step).equals(typed)) {
-                    return step > step(now) - STEPS_ACCEPTED ? new Check.Valid(place, now) : new Check.TooOld();
+                    return step > step(now) - VALID_STEPS
+                            ? new CheckResult.Valid(place, now)
+                            : new CheckResult.TooOld();
                 }
             }
         }
-        return new Check.Wrong();
+        return new CheckResult.Wrong();
     }
 
-    public Check checkScanned(String code, Instant now) {
-        if (!scanned.isSigned(code, "")) {
-            return new Check.Wrong();
+    public CheckResult checkScanned(String code, Instant now) {
+        if (!scanCodec.verify(code, "")) {
+            return new CheckResult.Wrong();
         }
-        List<String> parts = SignedTexts.read(code);
-        return Long.parseLong(parts.get(2)) > step(now) - STEPS_ACCEPTED
-                ? new Check.Valid(new Scope(parts.get(0), parts.get(1)), now)
-                : new Check.TooOld();
+        List<String> parts = SignedTokenCodec.decodeUnverified(code);
+        return Long.parseLong(parts.get(2)) > step(now) - VALID_STEPS
+                ? new CheckResult.Valid(new Scope(parts.get(0), parts.get(1)), now)
+                : new CheckResult.TooOld();
     }
 
     /**
      * Issues a ticket for a scanned code. The ticket is valid only from the scanning IP address, so that it can't be
      * passed to a friend at home.
      */
-    public String ticket(Check.Valid scan, CallerAddress from) {
-        return tickets.write(
+    public String issueTicket(CheckResult.Valid scan, CallerAddress from) {
+        return ticketCodec.encode(
                 List.of(scan.place().branch(), scan.place().area(), Long.toString(Micros.of(scan.time()))),
                 from.toString());
     }
 
-    public Check checkTicket(String ticket, CallerAddress from, Instant now) {
-        if (!tickets.isSigned(ticket, from.toString())) {
-            return new Check.Wrong();
+    public CheckResult checkTicket(String ticket, CallerAddress from, Instant now) {
+        if (!ticketCodec.verify(ticket, from.toString())) {
+            return new CheckResult.Wrong();
         }
-        List<String> parts = SignedTexts.read(ticket);
+        List<String> parts = SignedTokenCodec.decodeUnverified(ticket);
         Instant time = Micros.toInstant(Long.parseLong(parts.get(2)));
-        return now.isBefore(time.plus(TICKET))
-                ? new Check.Valid(new Scope(parts.get(0), parts.get(1)), time)
-                : new Check.TooOld();
+        return now.isBefore(time.plus(TICKET_LIFETIME))
+                ? new CheckResult.Valid(new Scope(parts.get(0), parts.get(1)), time)
+                : new CheckResult.TooOld();
     }
 }

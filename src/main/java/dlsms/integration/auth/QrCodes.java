@@ -9,22 +9,22 @@ import com.google.zxing.qrcode.encoder.Encoder;
 public final class QrCodes {
 
     /** The width of the quiet zone, the blank margin around a QR code. */
-    private static final int QUIET_ZONE = 4;
+    private static final int QUIET_ZONE_MODULES = 4;
 
     private QrCodes() {}
 
     /** Returns the SVG image of an address. */
-    public static String svg(String address) {
-        ByteMatrix modules = modules(address);
-        int size = modules.getWidth() + 2 * QUIET_ZONE;
+    public static String svg(String url) {
+        ByteMatrix modules = modules(url);
+        int size = modules.getWidth() + 2 * QUIET_ZONE_MODULES;
         var dark = new StringBuilder();
         for (int y = 0; y < modules.getHeight(); y++) {
             for (int x = 0; x < modules.getWidth(); x++) {
                 if (modules.get(x, y) == 1) {
                     dark.append('M')
-                            .append(x + QUIET_ZONE)
+                            .append(x + QUIET_ZONE_MODULES)
                             .append(' ')
-                            .append(y + QUIET_ZONE)
+                            .append(y + QUIET_ZONE_MODULES)
                             .append("h1v1h-1z");
                 }
             }
@@ -35,9 +35,9 @@ public final class QrCodes {
                 + dark + "\"/></svg>";
     }
 
-    private static ByteMatrix modules(String address) {
+    private static ByteMatrix modules(String url) {
         try {
-            return Encoder.encode(address, ErrorCorrectionLevel.M).getMatrix();
+            return Encoder.encode(url, ErrorCorrectionLevel.M).getMatrix();
         } catch (WriterException e) {
             throw new IllegalStateException("an address fits", e);
         }

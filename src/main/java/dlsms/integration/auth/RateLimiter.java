@@ -12,57 +12,57 @@ import java.util.function.LongSupplier;
 public final class RateLimiter<K> {
 
     private final LongSupplier nanoClock;
-    private final long eachNanos;
-    private final long aheadNanosMax;
-    private final Map<K, Long> spentUntil;
+    private final long intervalNanos;
+    private final long burstNanos;
+    private final Map<K, Long> refilledAtNanos;
 
     /**
      * @param nanoClock a clock like {@link System#nanoTime}
      * @param keysMax the maximum number of keys to track
      */
-    public RateLimiter(LongSupplier nanoClock, int atOnce, Duration each, int keysMax) {
+    public RateLimiter(LongSupplier nanoClock, int burstMax, Duration refillInterval, int keysMax) {
         this.nanoClock = nanoClock;
-        this.eachNanos = each.toNanos();
-        this.aheadNanosMax = (atOnce - 1) * eachNanos;
-        this.spentUntil = new RecentKeys<>(keysMax);
+        this.intervalNanos = refillInterval.toNanos();
+        this.burstNanos = (burstMax - 1) * intervalNanos;
+        this.refilledAtNanos = new LruMap<>(keysMax);
     }
 
     /** Returns how long to wait until the next event for this key is allowed, or 0 if it is allowed now. */
     public synchronized long waitMillis(K key) {
-        Long until = spentUntil.get(key);
-        long nanos = until == null ? 0 : until - nanoClock.getAsLong() - aheadNanosMax;
+        Long until = refilledAtNanos.get(key);
+        long nanos = until == null ? 0 : until - nanoClock.getAsLong() - burstNanos;
         return nanos <= 0 ? 0 : nanos / 1_000_000 + 1;
     }
 
     /** Counts one event against the key's limit. */
-    public synchronized void spend(K key) {
+    public synchronized void consume(K key) {
         long now = nanoClock.getAsLong();
-        Long until = spentUntil.get(key);
+        Long until = refilledAtNanos.get(key);
         long from = until == null || until - now < 0 ? now : until;
-        spentUntil.put(key, Math.min(from + eachNanos, now + aheadNanosMax + eachNanos));
+        refilledAtNanos.put(key, Math.min(from + intervalNanos, now + burstNanos + intervalNanos));
     }
 
-    /** Reverses {@link #spend}. */
+    /** Reverses {@link #consume}. */
     synchronized void refund(K key) {
-        spentUntil.computeIfPresent(key, (same, until) -> until - eachNanos);
+        refilledAtNanos.computeIfPresent(key, (same, until) -> until - intervalNanos);
     }
 
-    synchronized void forget(K key) {
-        spentUntil.remove(key);
+    synchronized void reset(K key) {
+        refilledAtNanos.remove(key);
     }
 
-    synchronized int keys() {
-        return spentUntil.size();
+    synchronized int keyCount() {
+        return refilledAtNanos.size();
     }
 
     /** A bounded LRU map. Not thread-safe. */
-    static final class RecentKeys<K, V> extends LinkedHashMap<K, V> {
+    static final class LruMap<K, V> extends LinkedHashMap<K, V> {
 
         private static final long serialVersionUID = 1;
 
         private final int keysMax;
 
-        RecentKeys(int keysMax) {
+        LruMap(int keysMax) {
             super(16, 0.75f, true);
             this.keysMax = keysMax;
         }

@@ -1,7 +1,7 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.StaffRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public record RoleGroups(List<Group> groups) {
             }
             String[] key = sides[0].split("@", 2);
             Optional<String> branch = key.length == 2 ? Optional.of(key[1].strip()) : Optional.empty();
-            return StaffRole.named(key[0].strip())
+            return StaffRole.fromField(key[0].strip())
                     .filter(role -> branch.isEmpty()
                             || role != StaffRole.ADMINISTRATOR && !branch.get().isEmpty())
                     .map(role -> new Group(role, branch, sides[1].strip()));
@@ -43,13 +43,16 @@ public record RoleGroups(List<Group> groups) {
         if (groups.isEmpty()) {
             return Optional.empty();
         }
-        List<Group> own = groups.stream().filter(isMember).toList();
-        StaffRole role =
-                own.stream().map(Group::role).max(Comparator.naturalOrder()).orElse(StaffRole.MANAGER);
-        List<Group> giving = own.stream().filter(group -> group.role() == role).toList();
+        List<Group> memberships = groups.stream().filter(isMember).toList();
+        StaffRole role = memberships.stream()
+                .map(Group::role)
+                .max(Comparator.naturalOrder())
+                .orElse(StaffRole.MANAGER);
+        List<Group> granting =
+                memberships.stream().filter(group -> group.role() == role).toList();
         return Optional.of(new Assignment(
                 role,
-                giving.stream().flatMap(group -> group.branch().stream()).toList(),
-                giving.stream().anyMatch(group -> group.branch().isEmpty())));
+                granting.stream().flatMap(group -> group.branch().stream()).toList(),
+                granting.stream().anyMatch(group -> group.branch().isEmpty())));
     }
 }

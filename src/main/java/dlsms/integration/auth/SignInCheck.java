@@ -10,7 +10,7 @@ public interface SignInCheck {
      * Returns the name of the sign-in method and its service, such as {@code OpenID Connect at
      * https://login.example.org}.
      */
-    String subject();
+    String description();
 
     /** Runs the check. Blocks while waiting for the service. */
     Findings run();

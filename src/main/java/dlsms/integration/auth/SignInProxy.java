@@ -1,6 +1,6 @@
 package dlsms.integration.auth;
 
-import dlsms.integration.auth.UniversityAccounts.Refused;
+import dlsms.integration.auth.OidcAuthenticator.Refused;
 import dlsms.net.gate.TrustedProxies;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -21,35 +21,35 @@ import java.util.regex.Pattern;
  *
  * @param addresses the proxy's addresses
  * @param secrets the accepted secrets; the proxy must send one of them
- * @param signOut the proxy's sign-out URL, to which the return page is appended
+ * @param signOutUrl the proxy's sign-out URL, to which the return page is appended
  */
 public record SignInProxy(
-        TrustedProxies addresses, List<String> secrets, UniversityClaims attributes, Optional<String> signOut)
+        TrustedProxies addresses, List<String> secrets, ClaimMapping attributes, Optional<String> signOutUrl)
         implements SignInCheck {
 
     /** The path on this site for which the proxy requires authentication. */
-    public static final String PAGE = "/sign-in/proxy";
+    public static final String SIGN_IN_PATH = "/sign-in/proxy";
 
     /** The header in which the proxy sends its secret. */
-    public static final String SECRET = "X-SSO-Secret";
+    public static final String SECRET_HEADER = "X-SSO-Secret";
 
     private static final int SECRET_CHARS_MIN = 32;
 
     /** The header that names the identity provider. Without it, a user has no permanent identity. */
-    private static final String ISSUER = "X-SSO-Issuer";
+    private static final String ISSUER_HEADER = "X-SSO-Issuer";
 
     /**
      * The default attribute mapping: eduPerson attributes and the SAML subject identifier, each in a header of the same
      * name.
      */
-    public static final String USUAL_ATTRIBUTES =
+    public static final String DEFAULT_ATTRIBUTES =
             "student_id=eduPersonPrincipalName,name=displayName,subject=subject-id|eduPersonUniqueId";
 
     /** Separates the values of a header. mod_shib escapes semicolons within a value, and no other character. */
     private static final Pattern SEPARATOR = Pattern.compile("(?<!\\\\);");
 
     /** The value that Apache's mod_headers writes for an unset variable. */
-    private static final String ABSENT = "(null)";
+    private static final String UNSET_VALUE = "(null)";
 
     public SignInProxy {
         secrets = List.copyOf(secrets);
@@ -77,29 +77,30 @@ public record SignInProxy(
      * @param from the remote address of the connection
      * @param headers returns the values of all headers with a given name, decoded as ISO 8859-1
      */
-    public Person person(InetAddress from, Function<String, List<String>> headers) throws Refused {
-        if (!addresses.has(from)) {
+    public Person authenticate(InetAddress from, Function<String, List<String>> headers) throws Refused {
+        if (!addresses.contains(from)) {
             throw new Refused(from.getHostAddress() + " is not in --sso-proxy");
         }
-        if (!isSecret(one(SECRET, headers))) {
-            throw new Refused("the header " + SECRET + " has another secret than --sso-secret-file");
+        if (!isValidSecret(requireSingleHeader(SECRET_HEADER, headers))) {
+            throw new Refused("the header " + SECRET_HEADER + " has another secret than --sso-secret-file");
         }
         Map<String, Object> claims = new TreeMap<>();
-        for (String name : attributes.allNames()) {
+        for (String name : attributes.allClaimNames()) {
             boolean isHeader = name.indexOf(':') < 0; // header names can't contain a colon
-            List<String> values = isHeader ? values(name, headers) : List.of();
+            List<String> values = isHeader ? headerValues(name, headers) : List.of();
             if (!values.isEmpty()) {
                 claims.put(name, values);
             }
         }
-        return attributes.anybody(values(ISSUER, headers).stream().findFirst(), claims);
+        return attributes.toPersonWithOptionalIdentity(
+                headerValues(ISSUER_HEADER, headers).stream().findFirst(), claims);
     }
 
     /**
      * Returns a header that the proxy must set exactly once for every user. The proxy forwards the browser's own
      * headers, so a header that it sets only for some users could be forged.
      */
-    private static String one(String name, Function<String, List<String>> headers) throws Refused {
+    private static String requireSingleHeader(String name, Function<String, List<String>> headers) throws Refused {
         List<String> found = headers.apply(name);
         if (found.isEmpty()) {
             throw new Refused("the header " + name + " is missing: the web server must set it for everybody, even if"
@@ -111,23 +112,23 @@ public record SignInProxy(
         return found.getFirst();
     }
 
-    private boolean isSecret(String shown) {
-        byte[] bytes = shown.getBytes(StandardCharsets.UTF_8);
-        boolean isIt = false;
+    private boolean isValidSecret(String presented) {
+        byte[] bytes = presented.getBytes(StandardCharsets.UTF_8);
+        boolean matches = false;
         for (String secret : secrets) {
-            isIt |= MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), bytes);
+            matches |= MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), bytes);
         }
-        return isIt;
+        return matches;
     }
 
-    private static List<String> values(String name, Function<String, List<String>> headers) throws Refused {
+    private static List<String> headerValues(String name, Function<String, List<String>> headers) throws Refused {
         try {
-            var bytes = ByteBuffer.wrap(one(name, headers).getBytes(StandardCharsets.ISO_8859_1));
+            var bytes = ByteBuffer.wrap(requireSingleHeader(name, headers).getBytes(StandardCharsets.ISO_8859_1));
             String text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
             return SEPARATOR
                     .splitAsStream(text)
                     .map(value -> value.replace("\\;", ";").strip())
-                    .filter(value -> !value.isEmpty() && !value.equals(ABSENT))
+                    .filter(value -> !value.isEmpty() && !value.equals(UNSET_VALUE))
                     .toList();
         } catch (CharacterCodingException e) {
             throw new Refused("the header " + name + " is not in UTF-8");
@@ -135,15 +136,15 @@ public record SignInProxy(
     }
 
     @Override
-    public String subject() {
-        return "the web server that calls " + PAGE;
+    public String description() {
+        return "the web server that calls " + SIGN_IN_PATH;
     }
 
     @Override
     public Findings run() {
         var found = new Findings();
-        found.notes().add("only a person can test this: open https://YOUR-SITE" + PAGE);
-        if (signOut.isEmpty()) {
+        found.notes().add("only a person can test this: open https://YOUR-SITE" + SIGN_IN_PATH);
+        if (signOutUrl.isEmpty()) {
             found.notes()
                     .add("without --sso-sign-out nobody can use it at the form in the hall, and on a shared"
                             + " computer the next person is signed in as the last one");

@@ -1,7 +1,7 @@
 package dlsms.integration.auth;
 
 import com.nulabinc.zxcvbn.Zxcvbn;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.value.TypedText;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,19 +11,19 @@ public final class StrictMode {
     public static final int PASSWORD_CHARS_MIN = 12;
 
     /** How long a session of staff lasts without activity. */
-    public static final Duration IDLE_MAX = Duration.ofMinutes(30);
+    public static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
 
     /** How long after a sign-in staff may download a backup, create a credential or change a role. */
-    public static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
+    public static final Duration SIGN_IN_AGE_MAX = Duration.ofMinutes(5);
 
     /** The lifetime of a code that staff create for one user. */
-    public static final int CODE_DAYS = 1;
+    public static final int CODE_LIFETIME_DAYS = 1;
 
     /** The lifetime of the codes from an import, which have to be handed out first. */
-    public static final int IMPORT_CODE_DAYS = 7;
+    public static final int IMPORT_CODE_LIFETIME_DAYS = 7;
 
     /** The score that zxcvbn gives to a password that takes more than 100 million guesses. */
-    private static final int SCORE_MIN = 3;
+    private static final int PASSWORD_SCORE_MIN = 3;
 
     private StrictMode() {}
 
@@ -36,6 +36,6 @@ public final class StrictMode {
     public static boolean isStrong(String password, String studentId) {
         String clean = TypedText.clean(password);
         return clean.codePointCount(0, clean.length()) >= PASSWORD_CHARS_MIN
-                && Estimator.ZXCVBN.measure(clean, List.of(studentId)).getScore() >= SCORE_MIN;
+                && Estimator.ZXCVBN.measure(clean, List.of(studentId)).getScore() >= PASSWORD_SCORE_MIN;
     }
 }

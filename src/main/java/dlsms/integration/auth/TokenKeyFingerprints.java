@@ -15,24 +15,24 @@ import java.util.function.Supplier;
 public final class TokenKeyFingerprints {
 
     private static final String SEPARATOR = ",";
-    private static final int TEXT_CHARS_MAX = 256;
+    private static final int ENCODED_CHARS_MAX = 256;
 
-    private final Supplier<List<String>> own;
-    private final ConcurrentNavigableMap<String, List<String>> others = new ConcurrentSkipListMap<>();
+    private final Supplier<List<String>> local;
+    private final ConcurrentNavigableMap<String, List<String>> byPeer = new ConcurrentSkipListMap<>();
 
-    /** @param own supplies this node's current fingerprints, or an empty list if there is no secret yet */
-    TokenKeyFingerprints(Supplier<List<String>> own) {
-        this.own = own;
+    /** @param local supplies this node's current fingerprints, or an empty list if there is no secret yet */
+    TokenKeyFingerprints(Supplier<List<String>> local) {
+        this.local = local;
     }
 
     /** Returns this node's fingerprints, or an empty list if there is no secret yet. */
-    public List<String> own() {
-        return own.get();
+    public List<String> local() {
+        return local.get();
     }
 
     /** Encodes this node's fingerprints as a string for sending to other nodes. */
     public String encode() {
-        return String.join(SEPARATOR, own());
+        return String.join(SEPARATOR, local());
     }
 
     /**
@@ -41,23 +41,24 @@ public final class TokenKeyFingerprints {
      * @param encoded the encoded fingerprints, or an empty string to remove the node
      */
     public void recordPeer(String node, String encoded) {
-        if (encoded.isEmpty() || encoded.length() > TEXT_CHARS_MAX) {
-            others.remove(node);
+        if (encoded.isEmpty() || encoded.length() > ENCODED_CHARS_MAX) {
+            byPeer.remove(node);
         } else {
-            others.put(node, Arrays.asList(encoded.split(SEPARATOR)));
+            byPeer.put(node, Arrays.asList(encoded.split(SEPARATOR)));
         }
     }
 
     /** Returns the nodes that reject this node's tokens or whose tokens this node rejects. */
-    public SortedSet<String> differing() {
+    public SortedSet<String> mismatchedNodes() {
         SortedSet<String> differing = new TreeSet<>();
-        if (others.isEmpty()) {
+        if (byPeer.isEmpty()) {
             return differing; // avoids own(), which is slow on first use
         }
-        List<String> ours = own();
-        others.forEach((node, theirs) -> {
-            boolean fits = ours.isEmpty() || theirs.contains(ours.getFirst()) && ours.contains(theirs.getFirst());
-            if (!fits) {
+        List<String> ours = local();
+        byPeer.forEach((node, theirs) -> {
+            boolean isCompatible =
+                    ours.isEmpty() || theirs.contains(ours.getFirst()) && ours.contains(theirs.getFirst());
+            if (!isCompatible) {
                 differing.add(node);
             }
         });

@@ -6,7 +6,7 @@ import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.SignedJWT;
-import dlsms.core.seat.Cluster;
+import dlsms.core.model.Cluster;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,38 +21,38 @@ import java.util.concurrent.ConcurrentMap;
  * @param keys at least one key; the first is used for signing, and all are used for verifying
  * @param cluster empty if this node doesn't know its cluster yet
  */
-record TokenKeys(List<Key> keys, Optional<Cluster> cluster, ConcurrentMap<String, TokenStatus.Valid> verified) {
+record TokenKeys(List<Key> keys, Optional<Cluster> cluster, ConcurrentMap<String, TokenStatus.Valid> verifiedTokens) {
 
-    private static final int PRINT_BYTES = 8;
+    private static final int FINGERPRINT_BYTES = 8;
 
     /**
      * The string that is signed to compute a fingerprint. It is not a valid token, so its signature is safe to publish.
      */
-    private static final String PRINTED = "fingerprint of a dlsms token secret";
+    private static final String FINGERPRINT_INPUT = "fingerprint of a dlsms token secret";
 
     /**
      * A token secret with its signer and verifier.
      *
-     * @param print a fingerprint that identifies the secret without revealing it
+     * @param fingerprint a fingerprint that identifies the secret without revealing it
      */
-    record Key(byte[] secret, JWSSigner signer, JWSVerifier verifier, String print) {
+    record Key(byte[] secret, JWSSigner signer, JWSVerifier verifier, String fingerprint) {
 
         static Key of(byte[] secret) {
             try {
-                return new Key(secret.clone(), new MACSigner(secret), new MACVerifier(secret), printOf(secret));
+                return new Key(secret.clone(), new MACSigner(secret), new MACVerifier(secret), fingerprintOf(secret));
             } catch (JOSEException e) {
                 throw new IllegalArgumentException(
                         "a token secret has at least " + Tokens.SECRET_BYTES_MIN + " bytes, not " + secret.length, e);
             }
         }
 
-        static String printOf(byte[] secret) {
-            return HexFormat.of().formatHex(Hmac.of(secret, PRINTED), 0, PRINT_BYTES);
+        static String fingerprintOf(byte[] secret) {
+            return HexFormat.of().formatHex(Hmac.of(secret, FINGERPRINT_INPUT), 0, FINGERPRINT_BYTES);
         }
 
         @Override
         public String toString() {
-            return "Key(" + print + ")";
+            return "Key(" + fingerprint + ")";
         }
     }
 
@@ -60,7 +60,7 @@ record TokenKeys(List<Key> keys, Optional<Cluster> cluster, ConcurrentMap<String
         return new TokenKeys(secrets.stream().map(Key::of).toList(), cluster, new ConcurrentHashMap<>());
     }
 
-    boolean areOf(List<byte[]> others) {
+    boolean hasSecrets(List<byte[]> others) {
         if (others.size() != keys.size()) {
             return false;
         }
@@ -77,7 +77,7 @@ record TokenKeys(List<Key> keys, Optional<Cluster> cluster, ConcurrentMap<String
     }
 
     /** Returns whether the token was signed with one of the secrets. */
-    boolean haveSigned(SignedJWT token) throws JOSEException {
+    boolean verifySignature(SignedJWT token) throws JOSEException {
         for (Key key : keys) {
             if (token.verify(key.verifier())) {
                 return true;

@@ -3,9 +3,9 @@ package dlsms.integration.auth;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.SignedJWT;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.UserId;
 import java.text.ParseException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,21 +17,21 @@ import java.util.Optional;
 final class TokenOrigins {
 
     /** The claim with which a restored cluster marks its tokens, because a configured secret doesn't identify it. */
-    static final String CLAIM = "cluster";
+    static final String CLUSTER_CLAIM = "cluster";
 
     private TokenOrigins() {}
 
-    /** Returns the value of {@link #CLAIM}, or empty if the cluster was never restored. */
-    static Optional<String> mark(Cluster cluster) {
+    /** Returns the value of {@link #CLUSTER_CLAIM}, or empty if the cluster was never restored. */
+    static Optional<String> claimValue(Cluster cluster) {
         return cluster.predecessors().isEmpty()
                 ? Optional.empty()
-                : Optional.of(TokenKeys.Key.printOf(cluster.tokenSecret()));
+                : Optional.of(TokenKeys.Key.fingerprintOf(cluster.tokenSecret()));
     }
 
     /** Returns whether the token is authentic and belongs to an account of this cluster. */
     static boolean accepts(TokenKeys keys, SignedJWT token, TokenStatus.Valid content)
             throws JOSEException, ParseException {
-        boolean isSigned = keys.haveSigned(token);
+        boolean isSigned = keys.verifySignature(token);
         if (keys.cluster().isEmpty()) {
             return isSigned;
         }
@@ -41,23 +41,26 @@ final class TokenOrigins {
         }
         // An operator who has replaced the cluster's secret with a configured one has revoked the earlier ones too.
         return keys.keys().stream().anyMatch(key -> Arrays.equals(key.secret(), cluster.tokenSecret()))
-                && isEarlierApiKey(cluster, token, content);
+                && isPreRestoreApiKey(cluster, token, content);
     }
 
     private static boolean isForSameAccount(Cluster cluster, SignedJWT token, TokenStatus.Valid content)
             throws ParseException {
         UserId user = content.actor().user();
-        String mark = token.getJWTClaimsSet().getStringClaim(CLAIM);
+        String mark = token.getJWTClaimsSet().getStringClaim(CLUSTER_CLAIM);
         return mark == null
                 ? cluster.predecessors().stream()
-                        .allMatch(each -> each.had(user) || content.made().isAfter(each.restored()))
-                : cluster.secretsFor(user).stream().map(TokenKeys.Key::printOf).anyMatch(mark::equals);
+                        .allMatch(each ->
+                                each.includes(user) || content.signedInAt().isAfter(each.restored()))
+                : cluster.secretsFor(user).stream()
+                        .map(TokenKeys.Key::fingerprintOf)
+                        .anyMatch(mark::equals);
     }
 
     // Sessions are not accepted, because people can sign in again, and their later sign-outs may be lost.
-    private static boolean isEarlierApiKey(Cluster cluster, SignedJWT token, TokenStatus.Valid content)
+    private static boolean isPreRestoreApiKey(Cluster cluster, SignedJWT token, TokenStatus.Valid content)
             throws JOSEException {
-        if (!OwnIds.isProgram(content.studentId())) {
+        if (!MachineAccountIds.isProgram(content.studentId())) {
             return false;
         }
         for (byte[] secret : cluster.secretsFor(content.actor().user())) {

@@ -1,8 +1,8 @@
 package dlsms.integration.auth;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,31 +13,31 @@ public sealed interface TokenStatus {
      * The token is signed with the cluster's secret and has not expired.
      *
      * @param studentId the user's student ID, or empty for an operator token that has no account
-     * @param made the time of the sign-in, which a renewal doesn't change
+     * @param signedInAt the time of the sign-in, which a renewal doesn't change
      * @param byUniversity whether the user signed in through the university
-     * @param renewed the time at which this token was issued, if its session stays signed in
+     * @param renewedAt the time at which this token was issued, if its session stays signed in
      */
     record Valid(
             Actor actor,
             String studentId,
-            Instant made,
-            Instant expires,
+            Instant signedInAt,
+            Instant expiresAt,
             boolean byUniversity,
-            Optional<Instant> renewed,
+            Optional<Instant> renewedAt,
             Origin origin)
             implements TokenStatus {
 
-        public Valid(Actor actor, String studentId, Instant made, Instant expires, boolean byUniversity) {
-            this(actor, studentId, made, expires, byUniversity, Optional.empty(), Origin.at(made));
+        public Valid(Actor actor, String studentId, Instant signedInAt, Instant expiresAt, boolean byUniversity) {
+            this(actor, studentId, signedInAt, expiresAt, byUniversity, Optional.empty(), Origin.at(signedInAt));
         }
 
         /** Returns whether the token belongs to a sign-in, rather than to a program or to a node's operator. */
         public boolean isSession() {
-            return actor.user().value() != 0 && !OwnIds.isProgram(studentId);
+            return actor.user().value() != 0 && !MachineAccountIds.isProgram(studentId);
         }
 
-        Valid until(Instant end, Optional<Instant> renewal) {
-            return new Valid(actor, studentId, made, end, byUniversity, renewal, origin);
+        Valid withExpiry(Instant end, Optional<Instant> renewal) {
+            return new Valid(actor, studentId, signedInAt, end, byUniversity, renewal, origin);
         }
 
         public boolean isRenewable() {
@@ -45,21 +45,25 @@ public sealed interface TokenStatus {
         }
 
         public boolean staysSignedIn() {
-            return renewed.isPresent();
+            return renewedAt.isPresent();
         }
     }
 
     /**
      * How a token was issued. Tokens of release 0.4 and earlier contain only the sign-in time, in whole seconds.
      *
-     * @param signIn the time of the sign-in to the microsecond, which identifies the session
-     * @param signedOut the account's last sign-out on all devices before that. A later sign-out revokes the token
+     * @param signInTime the time of the sign-in to the microsecond, which identifies the session
+     * @param lastSignOut the account's last sign-out on all devices before that. A later sign-out revokes the token
      * @param issuer the person who created the API key, or 0
      * @param byAdministrator whether the API key was created with less than full rights
-     * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_MAX}, and is renewed with use
+     * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_TIMEOUT}, and is renewed with use
      */
     record Origin(
-            Instant signIn, Optional<Instant> signedOut, UserId issuer, boolean byAdministrator, boolean endsWhenIdle) {
+            Instant signInTime,
+            Optional<Instant> lastSignOut,
+            UserId issuer,
+            boolean byAdministrator,
+            boolean endsWhenIdle) {
 
         static Origin at(Instant signIn) {
             return new Origin(signIn, Optional.empty(), new UserId(0), false, false);

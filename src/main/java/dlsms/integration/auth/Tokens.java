@@ -5,12 +5,12 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,10 +30,10 @@ public final class Tokens {
     public static final Duration LIFETIME = Duration.ofHours(24);
 
     /** How long a session that stays signed in lasts without a renewal. */
-    public static final Duration IDLE_MAX = Duration.ofDays(30);
+    public static final Duration IDLE_TIMEOUT = Duration.ofDays(30);
 
     /** The default for the number of days after which a session that stays signed in ends. */
-    public static final int STAY_DAYS_DEFAULT = 90;
+    public static final int DEFAULT_PERSISTENT_SESSION_DAYS = 90;
 
     /** The minimum length of a secret. HS256 needs a secret at least as long as its hash. */
     public static final int SECRET_BYTES_MIN = 32;
@@ -42,33 +42,33 @@ public final class Tokens {
     public static final int TOKEN_CHARS_MAX = 8_192;
 
     /** The capacity of the verified-token cache. The cache is cleared when it is full. */
-    static final int VERIFIED_MAX = 10_000;
+    static final int CACHED_TOKENS_MAX = 10_000;
 
     /** The claim that marks a user who signed in through the university. */
-    private static final String BY_UNIVERSITY = "by_university";
+    private static final String BY_UNIVERSITY_CLAIM = "by_university";
 
     /** The claim with the time of the last renewal. Only sessions that stay signed in have it. */
-    private static final String RENEWED = "renewed_at";
+    private static final String RENEWED_CLAIM = "renewed_at";
 
     // The claims of TokenStatus.Origin. Its times are in microseconds.
-    private static final String SIGN_IN = "sid";
-    private static final String SIGNED_OUT = "signed_out";
-    private static final String ISSUER = "issued_by";
-    private static final String BY_ADMINISTRATOR = "by_administrator";
-    private static final String ENDS_WHEN_IDLE = "idle";
+    private static final String SIGN_IN_CLAIM = "sid";
+    private static final String SIGNED_OUT_CLAIM = "signed_out";
+    private static final String ISSUER_CLAIM = "issued_by";
+    private static final String BY_ADMINISTRATOR_CLAIM = "by_administrator";
+    private static final String ENDS_WHEN_IDLE_CLAIM = "idle";
 
     private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
 
     private final Supplier<List<byte[]>> secrets;
     private final Supplier<Optional<Cluster>> cluster;
     private final InstantSource clock;
-    private final Duration stayMax;
+    private final Duration persistentSessionMax;
     private final AtomicReference<Optional<TokenKeys>> keys = new AtomicReference<>(Optional.empty());
-    private final TokenKeyFingerprints prints = new TokenKeyFingerprints(this::ownPrints);
+    private final TokenKeyFingerprints fingerprints = new TokenKeyFingerprints(this::localFingerprints);
     private final ConfirmationTokens confirmations;
 
     public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock) {
-        this(secrets, clock, Duration.ofDays(STAY_DAYS_DEFAULT));
+        this(secrets, clock, Duration.ofDays(DEFAULT_PERSISTENT_SESSION_DAYS));
     }
 
     /**
@@ -76,10 +76,10 @@ public final class Tokens {
      *     signing, and all are used for verifying. Called on every use, so the secrets may change. Each has at least
      *     {@link #SECRET_BYTES_MIN} bytes
      * @param clock the wall clock
-     * @param stayMax how long after the sign-in a session that stays signed in ends, or zero to allow none
+     * @param persistentSessionMax how long after the sign-in a session that stays signed in ends, or zero to allow none
      */
-    public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock, Duration stayMax) {
-        this(secrets, Optional::empty, clock, stayMax);
+    public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock, Duration persistentSessionMax) {
+        this(secrets, Optional::empty, clock, persistentSessionMax);
     }
 
     /** @param cluster supplies the cluster's identity, which decides about tokens from before a restore */
@@ -87,10 +87,10 @@ public final class Tokens {
             Supplier<List<byte[]>> secrets,
             Supplier<Optional<Cluster>> cluster,
             InstantSource clock,
-            Duration stayMax) {
+            Duration persistentSessionMax) {
         this.secrets = secrets;
         this.cluster = cluster;
-        this.stayMax = stayMax;
+        this.persistentSessionMax = persistentSessionMax;
         this.clock = clock;
         this.confirmations = new ConfirmationTokens(secrets, clock);
     }
@@ -106,32 +106,33 @@ public final class Tokens {
      * @param byUniversity whether the user signed in through the university
      */
     public Optional<String> issueSession(User user, boolean byUniversity, boolean endsWhenIdle) {
-        var origin = new TokenStatus.Origin(clock.instant(), signedOut(user), new UserId(0), false, endsWhenIdle);
-        return sign(content(user, end(endsWhenIdle ? StrictMode.IDLE_MAX : LIFETIME), byUniversity, origin));
+        var origin = new TokenStatus.Origin(clock.instant(), lastSignOut(user), new UserId(0), false, endsWhenIdle);
+        return sign(
+                content(user, expiryAfter(endsWhenIdle ? StrictMode.IDLE_TIMEOUT : LIFETIME), byUniversity, origin));
     }
 
     /** Issues a token for any actor, even one without an account. Returns empty if there is no secret yet. */
     public Optional<String> issue(Actor actor, String studentId) {
-        return sign(new TokenStatus.Valid(actor, studentId, clock.instant(), end(LIFETIME), false));
+        return sign(new TokenStatus.Valid(actor, studentId, clock.instant(), expiryAfter(LIFETIME), false));
     }
 
     /** A token and its expiry time. */
-    public record Lasting(String text, Instant until) {}
+    public record IssuedToken(String text, Instant expiresAt) {}
 
     /** Issues an API key. Returns empty if there is no secret yet. */
-    public Optional<Lasting> issueKey(User program, Duration lifetime, UserId issuer, boolean byAdministrator) {
-        Instant end = end(lifetime);
-        var origin = new TokenStatus.Origin(clock.instant(), signedOut(program), issuer, byAdministrator, false);
-        return sign(content(program, end, false, origin)).map(text -> new Lasting(text, end));
+    public Optional<IssuedToken> issueApiKey(User program, Duration lifetime, UserId issuer, boolean byAdministrator) {
+        Instant end = expiryAfter(lifetime);
+        var origin = new TokenStatus.Origin(clock.instant(), lastSignOut(program), issuer, byAdministrator, false);
+        return sign(content(program, end, false, origin)).map(text -> new IssuedToken(text, end));
     }
 
-    private static Optional<Instant> signedOut(User user) {
-        return Optional.of(user.standing().signedOut().orElse(Instant.EPOCH));
+    private static Optional<Instant> lastSignOut(User user) {
+        return Optional.of(user.details().signedOutTime().orElse(Instant.EPOCH));
     }
 
     private static TokenStatus.Valid content(User user, Instant end, boolean byUniversity, TokenStatus.Origin origin) {
         return new TokenStatus.Valid(
-                Actor.of(user), user.studentId(), origin.signIn(), end, byUniversity, Optional.empty(), origin);
+                Actor.of(user), user.studentId(), origin.signInTime(), end, byUniversity, Optional.empty(), origin);
     }
 
     /**
@@ -141,19 +142,22 @@ public final class Tokens {
     public Optional<String> renew(TokenStatus.Valid session) {
         return sign(
                 session.origin().endsWhenIdle()
-                        ? session.until(
+                        ? session.withExpiry(
                                 Collections.min(List.of(
-                                        end(StrictMode.IDLE_MAX), session.made().plus(LIFETIME))),
+                                        expiryAfter(StrictMode.IDLE_TIMEOUT),
+                                        session.signedInAt().plus(LIFETIME))),
                                 Optional.empty())
-                        : session.until(limited(end(IDLE_MAX), session.made()), Optional.of(clock.instant())));
+                        : session.withExpiry(
+                                capExpiry(expiryAfter(IDLE_TIMEOUT), session.signedInAt()),
+                                Optional.of(clock.instant())));
     }
 
     public Instant now() {
         return clock.instant();
     }
 
-    public Duration stayMax() {
-        return stayMax;
+    public Duration persistentSessionMax() {
+        return persistentSessionMax;
     }
 
     /** Returns whether more time has passed since a moment than an ordinary token lasts. */
@@ -161,12 +165,12 @@ public final class Tokens {
         return !clock.instant().isBefore(since.plus(LIFETIME));
     }
 
-    private Instant limited(Instant end, Instant signedIn) {
-        Instant latest = signedIn.plus(stayMax.isZero() ? LIFETIME : stayMax);
+    private Instant capExpiry(Instant end, Instant signedIn) {
+        Instant latest = signedIn.plus(persistentSessionMax.isZero() ? LIFETIME : persistentSessionMax);
         return end.isAfter(latest) ? latest : end;
     }
 
-    private Instant end(Duration lifetime) {
+    private Instant expiryAfter(Duration lifetime) {
         return clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS); // JWT times are whole seconds
     }
 
@@ -176,9 +180,9 @@ public final class Tokens {
     }
 
     /** Returns the content of a valid token, or of an expired one whose session a renewed copy may continue. */
-    public Optional<TokenStatus.Valid> ofLiveSession(String token) {
-        return keys().map(current -> examine(current, token)).orElse(null) instanceof TokenStatus.Valid valid
-                        && (valid.isRenewable() || unlessExpired(valid) == valid)
+    public Optional<TokenStatus.Valid> findLiveSession(String token) {
+        return keys().map(current -> authenticate(current, token)).orElse(null) instanceof TokenStatus.Valid valid
+                        && (valid.isRenewable() || checkExpiry(valid) == valid)
                 ? Optional.of(valid)
                 : Optional.empty();
     }
@@ -194,26 +198,28 @@ public final class Tokens {
     }
 
     /** Returns the object that compares this node's secrets with those of other nodes. */
-    public TokenKeyFingerprints prints() {
-        return prints;
+    public TokenKeyFingerprints fingerprints() {
+        return fingerprints;
     }
 
-    private List<String> ownPrints() {
+    private List<String> localFingerprints() {
         return keys().map(current ->
-                        current.keys().stream().map(TokenKeys.Key::print).toList())
+                        current.keys().stream().map(TokenKeys.Key::fingerprint).toList())
                 .orElse(List.of());
     }
 
     /** Returns the number of verified tokens in the cache. */
-    int remembered() {
-        return keys.get().map(current -> current.verified().size()).orElse(0);
+    int cachedTokenCount() {
+        return keys.get().map(current -> current.verifiedTokens().size()).orElse(0);
     }
 
     private Optional<TokenKeys> keys() {
         List<byte[]> now = secrets.get();
-        Optional<TokenKeys> known = keys.get();
-        if (known.isPresent() && known.get().areOf(now) && known.get().cluster().equals(cluster.get())) {
-            return known;
+        Optional<TokenKeys> cachedKeys = keys.get();
+        if (cachedKeys.isPresent()
+                && cachedKeys.get().hasSecrets(now)
+                && cachedKeys.get().cluster().equals(cluster.get())) {
+            return cachedKeys;
         }
         Optional<TokenKeys> fresh = now.isEmpty() ? Optional.empty() : Optional.of(TokenKeys.of(now, cluster.get()));
         keys.set(fresh);
@@ -230,26 +236,28 @@ public final class Tokens {
                 .claim("user_id", actor.user().value())
                 .claim("student_id", content.studentId())
                 .claim("name", actor.name())
-                .claim("staff", actor.staff())
-                .issueTime(Date.from(content.made()))
-                .expirationTime(Date.from(content.expires()));
-        content.renewed().ifPresent(moment -> claims.claim(RENEWED, moment.getEpochSecond()));
+                .claim("staff", actor.isStaff())
+                .issueTime(Date.from(content.signedInAt()))
+                .expirationTime(Date.from(content.expiresAt()));
+        content.renewedAt().ifPresent(moment -> claims.claim(RENEWED_CLAIM, moment.getEpochSecond()));
         if (content.byUniversity()) {
-            claims.claim(BY_UNIVERSITY, true);
+            claims.claim(BY_UNIVERSITY_CLAIM, true);
         }
         TokenStatus.Origin origin = content.origin();
-        claims.claim(SIGN_IN, Long.toString(Micros.of(origin.signIn())));
-        origin.signedOut().ifPresent(moment -> claims.claim(SIGNED_OUT, Micros.of(moment)));
+        claims.claim(SIGN_IN_CLAIM, Long.toString(Micros.of(origin.signInTime())));
+        origin.lastSignOut().ifPresent(moment -> claims.claim(SIGNED_OUT_CLAIM, Micros.of(moment)));
         if (origin.issuer().value() != 0) {
-            claims.claim(ISSUER, origin.issuer().value());
+            claims.claim(ISSUER_CLAIM, origin.issuer().value());
         }
         if (origin.byAdministrator()) {
-            claims.claim(BY_ADMINISTRATOR, true);
+            claims.claim(BY_ADMINISTRATOR_CLAIM, true);
         }
         if (origin.endsWhenIdle()) {
-            claims.claim(ENDS_WHEN_IDLE, true);
+            claims.claim(ENDS_WHEN_IDLE_CLAIM, true);
         }
-        current.cluster().flatMap(TokenOrigins::mark).ifPresent(mark -> claims.claim(TokenOrigins.CLAIM, mark));
+        current.cluster()
+                .flatMap(TokenOrigins::claimValue)
+                .ifPresent(mark -> claims.claim(TokenOrigins.CLUSTER_CLAIM, mark));
         var token = new SignedJWT(HEADER, claims.build());
         try {
             token.sign(current.signer());
@@ -260,22 +268,22 @@ public final class Tokens {
     }
 
     private TokenStatus verify(TokenKeys current, String token) {
-        TokenStatus.Valid remembered = current.verified().get(token);
-        if (remembered != null) {
-            return unlessExpired(remembered);
+        TokenStatus.Valid cached = current.verifiedTokens().get(token);
+        if (cached != null) {
+            return checkExpiry(cached);
         }
-        TokenStatus authentic = examine(current, token);
-        TokenStatus verdict = authentic instanceof TokenStatus.Valid valid ? unlessExpired(valid) : authentic;
-        if (verdict instanceof TokenStatus.Valid valid) {
-            if (current.verified().size() >= VERIFIED_MAX) {
-                current.verified().clear();
+        TokenStatus authentic = authenticate(current, token);
+        TokenStatus status = authentic instanceof TokenStatus.Valid valid ? checkExpiry(valid) : authentic;
+        if (status instanceof TokenStatus.Valid valid) {
+            if (current.verifiedTokens().size() >= CACHED_TOKENS_MAX) {
+                current.verifiedTokens().clear();
             }
-            current.verified().put(token, valid);
+            current.verifiedTokens().put(token, valid);
         }
-        return verdict;
+        return status;
     }
 
-    private TokenStatus examine(TokenKeys current, String token) {
+    private TokenStatus authenticate(TokenKeys current, String token) {
         if (token.length() > TOKEN_CHARS_MAX) {
             return new TokenStatus.Invalid();
         }
@@ -285,7 +293,7 @@ public final class Tokens {
             if (!JWSAlgorithm.HS256.equals(jwt.getHeader().getAlgorithm())) {
                 return new TokenStatus.Invalid();
             }
-            return read(jwt.getJWTClaimsSet()) instanceof TokenStatus.Valid content
+            return parseClaims(jwt.getJWTClaimsSet()) instanceof TokenStatus.Valid content
                             && TokenOrigins.accepts(current, jwt, content)
                     ? content
                     : new TokenStatus.Invalid();
@@ -294,7 +302,7 @@ public final class Tokens {
         }
     }
 
-    private TokenStatus read(JWTClaimsSet claims) throws ParseException {
+    private TokenStatus parseClaims(JWTClaimsSet claims) throws ParseException {
         Long user = claims.getLongClaim("user_id");
         String studentId = claims.getStringClaim("student_id");
         Date expires = claims.getExpirationTime();
@@ -305,36 +313,37 @@ public final class Tokens {
         String name = Optional.ofNullable(claims.getStringClaim("name")).orElse("");
         var actor = new Actor(new UserId(user.intValue()), role, name);
         String student = Optional.ofNullable(studentId).orElse("");
-        Instant made = Optional.ofNullable(claims.getIssueTime())
+        Instant signedInAt = Optional.ofNullable(claims.getIssueTime())
                 .map(Date::toInstant)
                 .orElse(expires.toInstant().minus(LIFETIME));
         Optional<Instant> renewed =
-                Optional.ofNullable(claims.getDateClaim(RENEWED)).map(Date::toInstant);
+                Optional.ofNullable(claims.getDateClaim(RENEWED_CLAIM)).map(Date::toInstant);
         // The limit may have been lowered since the token was issued.
-        Instant end = renewed.isPresent() ? limited(expires.toInstant(), made) : expires.toInstant();
+        Instant end = renewed.isPresent() ? capExpiry(expires.toInstant(), signedInAt) : expires.toInstant();
         return new TokenStatus.Valid(
                 actor,
                 student,
-                made,
+                signedInAt,
                 end,
-                Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY)),
+                Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY_CLAIM)),
                 renewed,
-                origin(claims, made));
+                origin(claims, signedInAt));
     }
 
-    private static TokenStatus.Origin origin(JWTClaimsSet claims, Instant made) throws ParseException {
+    private static TokenStatus.Origin origin(JWTClaimsSet claims, Instant signedInAt) throws ParseException {
         return new TokenStatus.Origin(
-                Optional.ofNullable(claims.getStringClaim(SIGN_IN))
+                Optional.ofNullable(claims.getStringClaim(SIGN_IN_CLAIM))
                         .map(Long::parseLong)
                         .map(Micros::toInstant)
-                        .orElse(made),
-                Optional.ofNullable(claims.getLongClaim(SIGNED_OUT)).map(Micros::toInstant),
-                new UserId(Optional.ofNullable(claims.getIntegerClaim(ISSUER)).orElse(0)),
-                Boolean.TRUE.equals(claims.getBooleanClaim(BY_ADMINISTRATOR)),
-                Boolean.TRUE.equals(claims.getBooleanClaim(ENDS_WHEN_IDLE)));
+                        .orElse(signedInAt),
+                Optional.ofNullable(claims.getLongClaim(SIGNED_OUT_CLAIM)).map(Micros::toInstant),
+                new UserId(Optional.ofNullable(claims.getIntegerClaim(ISSUER_CLAIM))
+                        .orElse(0)),
+                Boolean.TRUE.equals(claims.getBooleanClaim(BY_ADMINISTRATOR_CLAIM)),
+                Boolean.TRUE.equals(claims.getBooleanClaim(ENDS_WHEN_IDLE_CLAIM)));
     }
 
-    private TokenStatus unlessExpired(TokenStatus.Valid valid) {
-        return clock.instant().isBefore(valid.expires()) ? valid : new TokenStatus.Expired();
+    private TokenStatus checkExpiry(TokenStatus.Valid valid) {
+        return clock.instant().isBefore(valid.expiresAt()) ? valid : new TokenStatus.Expired();
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.integration.cache;
 
-import dlsms.core.seat.Cluster;
+import dlsms.core.model.Cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,32 +18,33 @@ import java.util.function.Supplier;
 public final class AnswerCache<T> implements AutoCloseable {
 
     /** How long a caller waits for another caller's computation of the same answer before starting its own. */
-    private static final Duration JOINED_MAX = Duration.ofSeconds(1);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(1);
 
     /** The memory overhead of a cache entry, in addition to its answer. */
-    private static final long ENTRY_BYTES = 400;
+    private static final long ENTRY_OVERHEAD_BYTES = 400;
 
-    private final Codec<T> codec;
+    private final AnswerCodec<T> codec;
     private final CacheCounters counters;
-    private final LocalAnswers<T> local;
-    private final Optional<SharedAnswers<T>> shared;
+    private final LocalCache<T> local;
+    private final Optional<SharedCache<T>> shared;
     private final ConcurrentHashMap<CacheKey, CompletableFuture<CachedAnswer<T>>> inFlight = new ConcurrentHashMap<>();
 
     /**
      * @param cluster empty until the cluster is initialized
-     * @param tookNanos receives the duration of each lookup in Redis; must be quick
+     * @param latencyRecorder receives the duration of each lookup in Redis; must be quick
      */
-    public AnswerCache(Settings place, Codec<T> codec, Supplier<Optional<Cluster>> cluster, LongConsumer tookNanos) {
+    public AnswerCache(
+            Settings config, AnswerCodec<T> codec, Supplier<Optional<Cluster>> cluster, LongConsumer latencyRecorder) {
         this.codec = codec;
-        this.counters = new CacheCounters(tookNanos);
-        this.local = new LocalAnswers<>(place.settings().localBytesMax());
-        this.shared = place.redis()
-                .map(redis -> new SharedAnswers<>(
-                        new SharedAnswers.RedisSettings(redis, place.settings()),
+        this.counters = new CacheCounters(latencyRecorder);
+        this.local = new LocalCache<>(config.settings().localBytesMax());
+        this.shared = config.redis()
+                .map(redis -> new SharedCache<>(
+                        new SharedCache.RedisSettings(redis, config.settings()),
                         codec,
                         cluster,
                         counters,
-                        local::drop));
+                        local::evictOlderThan));
     }
 
     /**
@@ -55,77 +56,79 @@ public final class AnswerCache<T> implements AutoCloseable {
 
     /** Starts connecting to Redis in the background. */
     public void start() {
-        shared.ifPresent(SharedAnswers::start);
+        shared.ifPresent(SharedCache::start);
     }
 
     /**
      * Returns the answer for a key and a time. Waits for Redis no longer than its timeout.
      *
      * @param now the caller's time
-     * @param make computes the answer on a cache miss
+     * @param loader computes the answer on a cache miss
      */
-    public CompletableFuture<CachedAnswer<T>> answer(
-            CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
-        Optional<CachedAnswer<T>> held = held(key, now);
-        if (held.isPresent()) {
-            return CompletableFuture.completedFuture(held.get());
+    public CompletableFuture<CachedAnswer<T>> get(
+            CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
+        Optional<CachedAnswer<T>> cached = findLocal(key, now);
+        if (cached.isPresent()) {
+            return CompletableFuture.completedFuture(cached.get());
         }
-        var mine = new CompletableFuture<CachedAnswer<T>>();
-        var others = inFlight.putIfAbsent(key, mine);
-        if (others != null) {
-            return join(others, now, make);
+        var future = new CompletableFuture<CachedAnswer<T>>();
+        var pending = inFlight.putIfAbsent(key, future);
+        if (pending != null) {
+            return join(pending, now, loader);
         }
-        fetch(key, now, make).whenComplete((answer, error) -> {
-            inFlight.remove(key, mine);
+        fetch(key, now, loader).whenComplete((answer, error) -> {
+            inFlight.remove(key, future);
             if (error == null) {
-                mine.complete(answer);
+                future.complete(answer);
             } else {
-                mine.completeExceptionally(error);
+                future.completeExceptionally(error);
             }
         });
-        return mine.copy();
+        return future.copy();
     }
 
-    private Optional<CachedAnswer<T>> held(CacheKey key, Instant now) {
-        Optional<CachedAnswer<T>> held = local.get(key, now);
-        held.ifPresent(found -> counters.localHits.increment());
-        return held;
+    private Optional<CachedAnswer<T>> findLocal(CacheKey key, Instant now) {
+        Optional<CachedAnswer<T>> cached = local.get(key, now);
+        cached.ifPresent(found -> counters.localHits.increment());
+        return cached;
     }
 
     // Waits for another caller's computation of the same key. Recomputes if that answer is not valid at {@code now}.
     private CompletableFuture<CachedAnswer<T>> join(
-            CompletableFuture<CachedAnswer<T>> others, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
-        return others.thenApply(Optional::of)
-                .completeOnTimeout(Optional.empty(), JOINED_MAX.toMillis(), TimeUnit.MILLISECONDS)
+            CompletableFuture<CachedAnswer<T>> pending,
+            Instant now,
+            Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
+        return pending.thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failed -> Optional.empty())
                 .thenCompose(found -> {
-                    var fitting = found.filter(answer -> answer.holdsAt(now));
-                    (fitting.isPresent() ? counters.joined : counters.misses).increment();
-                    return fitting.map(CompletableFuture::completedFuture).orElseGet(make);
+                    var valid = found.filter(answer -> answer.isValidAt(now));
+                    (valid.isPresent() ? counters.joined : counters.misses).increment();
+                    return valid.map(CompletableFuture::completedFuture).orElseGet(loader);
                 });
     }
 
     private CompletableFuture<CachedAnswer<T>> fetch(
-            CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
+            CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
         // Another caller may have finished since the first look-up.
-        Optional<CachedAnswer<T>> held = held(key, now);
-        if (held.isPresent()) {
-            return CompletableFuture.completedFuture(held.get());
+        Optional<CachedAnswer<T>> cached = findLocal(key, now);
+        if (cached.isPresent()) {
+            return CompletableFuture.completedFuture(cached.get());
         }
         return shared.filter(redis -> redis.isStable(key))
-                .map(redis -> fetch(redis, key, now, make))
-                .orElseGet(() -> compute(key, make));
+                .map(redis -> fetch(redis, key, now, loader))
+                .orElseGet(() -> compute(key, loader));
     }
 
     private CompletableFuture<CachedAnswer<T>> fetch(
-            SharedAnswers<T> redis, CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
+            SharedCache<T> redis, CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
         return redis.get(key, now).thenCompose(found -> {
             if (found.isPresent()) {
                 counters.redisHits.increment();
-                keep(key, found.get());
+                storeLocally(key, found.get());
                 return CompletableFuture.completedFuture(found.get());
             }
-            return compute(key, make).thenApply(answer -> {
+            return compute(key, loader).thenApply(answer -> {
                 redis.put(key, answer);
                 return answer;
             });
@@ -133,51 +136,53 @@ public final class AnswerCache<T> implements AutoCloseable {
     }
 
     private CompletableFuture<CachedAnswer<T>> compute(
-            CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
+            CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
         counters.misses.increment();
-        return make.get().thenApply(answer -> {
-            CachedAnswer<T> kept = sameAsBefore(key, answer);
-            keep(key, kept);
-            return kept;
+        return loader.get().thenApply(answer -> {
+            CachedAnswer<T> reused = reuseIfUnchanged(key, answer);
+            storeLocally(key, reused);
+            return reused;
         });
     }
 
     // Returns the previous instance if the new answer equals it, so that callers can skip re-encoding. This is common,
     // because most changes don't affect a list's contents.
-    private CachedAnswer<T> sameAsBefore(CacheKey key, CachedAnswer<T> answer) {
-        return local.last(key)
+    private CachedAnswer<T> reuseIfUnchanged(CacheKey key, CachedAnswer<T> answer) {
+        return local.lastValue(key)
                 .filter(answer.value()::equals)
-                .map(before -> new CachedAnswer<>(before, answer.version(), answer.from(), answer.until()))
+                .map(before -> new CachedAnswer<>(before, answer.version(), answer.validFrom(), answer.validUntil()))
                 .orElse(answer);
     }
 
-    private void keep(CacheKey key, CachedAnswer<T> answer) {
+    private void storeLocally(CacheKey key, CachedAnswer<T> answer) {
         local.put(
                 key,
                 answer,
-                codec.heapBytes(answer.value()) + ENTRY_BYTES + 2L * key.query().length());
+                codec.heapBytes(answer.value())
+                        + ENTRY_OVERHEAD_BYTES
+                        + 2L * key.query().length());
     }
 
     /**
      * Reports the branches that have changed, each with the index of the newest change. Redis and the other nodes then
      * drop older answers. This only saves memory and isn't needed for correct answers. Doesn't wait.
      */
-    public void changed(SortedMap<String, Long> branches) {
+    public void invalidate(SortedMap<String, Long> branches) {
         shared.ifPresent(redis -> redis.changed(branches));
     }
 
-    public CacheFigures figures() {
-        return new CacheFigures(
+    public CacheStatistics statistics() {
+        return new CacheStatistics(
                 counters.localHits.sum(),
                 counters.redisHits.sum(),
                 counters.joined.sum(),
                 counters.misses.sum(),
                 local.bytes(),
-                shared.map(SharedAnswers::figures).orElse(CacheFigures.Redis.NONE));
+                shared.map(SharedCache::statistics).orElse(CacheStatistics.Redis.NONE));
     }
 
     @Override
     public void close() {
-        shared.ifPresent(SharedAnswers::close);
+        shared.ifPresent(SharedCache::close);
     }
 }

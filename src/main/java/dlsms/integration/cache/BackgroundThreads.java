@@ -11,7 +11,7 @@ final class BackgroundThreads {
     private BackgroundThreads() {}
 
     /** Tasks submitted after shutdown are dropped silently. */
-    static ScheduledExecutorService thread(String name) {
+    static ScheduledExecutorService newExecutor(String name) {
         return new ScheduledThreadPoolExecutor(
                 1, Threads.named(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
     }

@@ -10,22 +10,22 @@ final class CacheCounters {
     final LongAdder redisHits = new LongAdder();
     final LongAdder joined = new LongAdder();
     final LongAdder misses = new LongAdder();
-    final LongAdder notAsked = new LongAdder();
+    final LongAdder lookupsSkipped = new LongAdder();
     final LongAdder errors = new LongAdder();
-    final LongAdder badValues = new LongAdder();
+    final LongAdder invalidValues = new LongAdder();
     final LongAdder stores = new LongAdder();
     final LongAdder storesDropped = new LongAdder();
-    final LongAdder unlinked = new LongAdder();
-    final LongAdder invalidationsHeard = new LongAdder();
+    final LongAdder keysDeleted = new LongAdder();
+    final LongAdder invalidationsReceived = new LongAdder();
 
-    private final LongConsumer tookNanos;
+    private final LongConsumer latencyRecorder;
 
-    /** @param tookNanos receives the duration of each look-up in Redis; must be quick */
-    CacheCounters(LongConsumer tookNanos) {
-        this.tookNanos = tookNanos;
+    /** @param latencyRecorder receives the duration of each look-up in Redis; must be quick */
+    CacheCounters(LongConsumer latencyRecorder) {
+        this.latencyRecorder = latencyRecorder;
     }
 
-    void redisTook(long nanos) {
-        tookNanos.accept(nanos);
+    void recordRedisLatency(long nanos) {
+        latencyRecorder.accept(nanos);
     }
 }

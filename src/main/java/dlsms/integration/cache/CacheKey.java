@@ -9,23 +9,26 @@ import java.util.HexFormat;
  * A cached answer's key. Equal keys have equal answers, within the answers' validity period.
  *
  * @param cluster the cluster's id, because log indexes of different clusters are unrelated
- * @param scope the data on which the answer depends; see {@link #branch}
+ * @param scope the data on which the answer depends; see {@link #branchScope}
  * @param version the index of the last entry that changed the scope
  * @param query the query in its canonical form
  */
 public record CacheKey(String cluster, String scope, long version, String query) {
 
     /** The scope of all branches: their seats and all reservations. */
-    public static final String ALL = "*";
+    public static final String ALL_SCOPE = "*";
 
     /** The scope for the seat catalogue, excluding reservations. */
-    public static final String CATALOGUE = "@";
+    public static final String CATALOGUE_SCOPE = "@";
 
     private static final String PREFIX = "dlsms:";
     private static final int HASH_BYTES = 16;
 
-    /** Returns a branch's scope. The encoding ensures that it can't equal {@link #ALL} or {@link #CATALOGUE}. */
-    public static String branch(String name) {
+    /**
+     * Returns a branch's scope. The encoding ensures that it can't equal {@link #ALL_SCOPE} or
+     * {@link #CATALOGUE_SCOPE}.
+     */
+    public static String branchScope(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("*", "%2A");
     }
 
@@ -35,12 +38,12 @@ public record CacheKey(String cluster, String scope, long version, String query)
     }
 
     /** Returns the Redis key of the sorted set that lists a scope's keys. */
-    static String index(String cluster, String scope) {
+    static String indexKey(String cluster, String scope) {
         return prefix(cluster, scope) + "keys";
     }
 
     /** Returns the Redis key. */
-    String text() {
+    String redisKey() {
         return prefix(cluster, scope) + version + ":" + hash(query);
     }
 

@@ -11,18 +11,18 @@ import java.util.function.LongSupplier;
 final class CircuitBreaker {
 
     static final int FAILURES_MAX = 5;
-    static final Duration PAUSE_MIN = Duration.ofMillis(250);
-    static final Duration PAUSE_MAX = Duration.ofSeconds(4);
+    static final Duration BACKOFF_MIN = Duration.ofMillis(250);
+    static final Duration BACKOFF_MAX = Duration.ofSeconds(4);
 
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private State state = State.CLOSED;
-    private int failuresInARow;
-    private long pauseNanos = PAUSE_MIN.toNanos();
-    private long nextTryNanos;
+    private int consecutiveFailures;
+    private long backoffNanos = BACKOFF_MIN.toNanos();
+    private long nextAttemptNanos;
 
-    /** @param nanos a monotonic clock */
-    CircuitBreaker(LongSupplier nanos) {
-        this.nanos = nanos;
+    /** @param nanoClock a monotonic clock */
+    CircuitBreaker(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
     }
 
     /** The breaker's state. The ordinals are the values of a metric, so their order must not change. */
@@ -33,40 +33,40 @@ final class CircuitBreaker {
     }
 
     /** Returns whether a call is allowed. If so, the caller must report its outcome. */
-    synchronized boolean allows() {
+    synchronized boolean tryAcquire() {
         if (state == State.CLOSED) {
             return true;
         }
-        if (nanos.getAsLong() - nextTryNanos < 0) {
+        if (nanoClock.getAsLong() - nextAttemptNanos < 0) {
             return false;
         }
         // If this trial call's outcome is never reported, another trial is allowed after the backoff.
         state = State.HALF_OPEN;
-        nextTryNanos = nanos.getAsLong() + pauseNanos;
+        nextAttemptNanos = nanoClock.getAsLong() + backoffNanos;
         return true;
     }
 
-    synchronized void succeeded() {
+    synchronized void recordSuccess() {
         state = State.CLOSED;
-        failuresInARow = 0;
-        pauseNanos = PAUSE_MIN.toNanos();
+        consecutiveFailures = 0;
+        backoffNanos = BACKOFF_MIN.toNanos();
     }
 
     /** @return the number of consecutive failures; calls that started before the breaker opened are not counted */
-    synchronized int failed() {
+    synchronized int recordFailure() {
         if (state == State.OPEN) {
-            return failuresInARow;
+            return consecutiveFailures;
         }
-        failuresInARow += 1;
-        if (failuresInARow < FAILURES_MAX) {
-            return failuresInARow;
+        consecutiveFailures += 1;
+        if (consecutiveFailures < FAILURES_MAX) {
+            return consecutiveFailures;
         }
         if (state == State.HALF_OPEN) {
-            pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX.toNanos());
+            backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX.toNanos());
         }
         state = State.OPEN;
-        nextTryNanos = nanos.getAsLong() + pauseNanos;
-        return failuresInARow;
+        nextAttemptNanos = nanoClock.getAsLong() + backoffNanos;
+        return consecutiveFailures;
     }
 
     synchronized State state() {

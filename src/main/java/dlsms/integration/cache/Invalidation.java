@@ -14,9 +14,9 @@ record Invalidation(String cluster, long index, String scope) {
     static final String CHANNEL = "dlsms:invalidate";
 
     private static final int BYTES_MAX = 4_096;
-    private static final int WORDS = 3;
+    private static final int FIELD_COUNT = 3;
 
-    byte[] bytes() {
+    byte[] toBytes() {
         return (cluster + " " + index + " " + scope).getBytes(StandardCharsets.UTF_8);
     }
 
@@ -25,9 +25,9 @@ record Invalidation(String cluster, long index, String scope) {
         if (bytes.length > BYTES_MAX) {
             return Optional.empty();
         }
-        String[] words = new String(bytes, StandardCharsets.UTF_8).split(" ", -1);
-        return words.length == WORDS && words[1].matches("[0-9]{1,18}")
-                ? Optional.of(new Invalidation(words[0], Long.parseLong(words[1]), words[2]))
+        String[] fields = new String(bytes, StandardCharsets.UTF_8).split(" ", -1);
+        return fields.length == FIELD_COUNT && fields[1].matches("[0-9]{1,18}")
+                ? Optional.of(new Invalidation(fields[0], Long.parseLong(fields[1]), fields[2]))
                 : Optional.empty();
     }
 }

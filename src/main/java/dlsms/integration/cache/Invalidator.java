@@ -36,98 +36,98 @@ final class Invalidator implements AutoCloseable {
      */
     private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 
-    private static final int KEYS_AT_ONCE = 500;
+    private static final int BATCH_KEYS_MAX = 500;
     private static final Duration COMMAND_TIMEOUT = Duration.ofMillis(500);
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final RedisLink link;
+    private final RedisConnections connections;
     private final Supplier<Optional<String>> cluster;
     private final CacheCounters counters;
-    private final TreeMap<String, Long> waiting = new TreeMap<>();
+    private final TreeMap<String, Long> pending = new TreeMap<>();
     private boolean scheduled;
-    private final ScheduledExecutorService thread = BackgroundThreads.thread("redis-invalidator");
+    private final ScheduledExecutorService executor = BackgroundThreads.newExecutor("redis-invalidator");
 
     /** @param cluster supplies the cluster's id; empty until the cluster is initialized */
-    Invalidator(RedisLink link, Supplier<Optional<String>> cluster, CacheCounters counters) {
-        this.link = link;
+    Invalidator(RedisConnections connections, Supplier<Optional<String>> cluster, CacheCounters counters) {
+        this.connections = connections;
         this.cluster = cluster;
         this.counters = counters;
     }
 
     /** Reports changed scopes, each with the index of the newest entry that changed it. Thread-safe. */
-    synchronized void changed(SortedMap<String, Long> scopes) {
+    synchronized void invalidate(SortedMap<String, Long> scopes) {
         scopes.forEach((scope, index) -> {
-            if (waiting.size() < SCOPES_MAX || waiting.containsKey(scope)) {
-                waiting.merge(scope, index, Math::max);
+            if (pending.size() < SCOPES_MAX || pending.containsKey(scope)) {
+                pending.merge(scope, index, Math::max);
             }
         });
-        scheduleWork(BATCH_DELAY);
+        scheduleFlush(BATCH_DELAY);
     }
 
-    private synchronized void scheduleWork(Duration after) {
-        if (!scheduled && !waiting.isEmpty()) {
+    private synchronized void scheduleFlush(Duration delay) {
+        if (!scheduled && !pending.isEmpty()) {
             scheduled = true;
-            thread.schedule(this::work, after.toMillis(), TimeUnit.MILLISECONDS);
+            executor.schedule(this::flush, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void work() {
-        SortedMap<String, Long> taken = take();
+    private void flush() {
+        SortedMap<String, Long> batch = drainPending();
         boolean done = false;
         try {
-            done = cluster.get().map(id -> clear(id, taken)).orElse(false);
+            done = cluster.get().map(id -> clear(id, batch)).orElse(false);
         } catch (RuntimeException e) {
-            LOG.error("event=invalidation-failed scopes={}", taken.size(), e);
+            LOG.error("event=invalidation-failed scopes={}", batch.size(), e);
         }
         synchronized (this) {
             scheduled = false;
         }
-        scheduleWork(done ? BATCH_DELAY : PAUSE_AFTER_FAILURE);
+        scheduleFlush(done ? BATCH_DELAY : RETRY_DELAY);
     }
 
-    private synchronized SortedMap<String, Long> take() {
-        var taken = new TreeMap<>(waiting);
-        waiting.clear();
-        return taken;
+    private synchronized SortedMap<String, Long> drainPending() {
+        var batch = new TreeMap<>(pending);
+        pending.clear();
+        return batch;
     }
 
     /** @return whether all scopes were cleared; the remaining ones are retried later */
     private boolean clear(String id, SortedMap<String, Long> scopes) {
-        var left = new TreeMap<>(scopes);
+        var remaining = new TreeMap<>(scopes);
         try {
             for (var each : scopes.entrySet()) {
                 clear(new Invalidation(id, each.getValue(), each.getKey()));
-                left.remove(each.getKey());
+                remaining.remove(each.getKey());
             }
             return true;
         } catch (RedisTroubleException e) {
-            LOG.debug("event=invalidation-later scopes={} why={}", left.size(), e.getMessage());
-            putBack(left);
+            LOG.debug("event=invalidation-later scopes={} why={}", remaining.size(), e.getMessage());
+            requeue(remaining);
             return false;
         }
     }
 
-    private synchronized void putBack(SortedMap<String, Long> left) {
-        left.forEach((scope, index) -> waiting.merge(scope, index, Math::max));
+    private synchronized void requeue(SortedMap<String, Long> remaining) {
+        remaining.forEach((scope, index) -> pending.merge(scope, index, Math::max));
     }
 
-    private void clear(Invalidation gone) {
-        var commands = link.commands().orElseThrow(() -> new RedisTroubleException("Redis is away"));
-        while (unlinkSome(commands, gone) == KEYS_AT_ONCE) {
+    private void clear(Invalidation invalidation) {
+        var commands = connections.commands().orElseThrow(() -> new RedisTroubleException("Redis is away"));
+        while (deleteBatch(commands, invalidation) == BATCH_KEYS_MAX) {
             // A full batch was deleted, so there may be more keys.
         }
-        await(commands.publish(Invalidation.CHANNEL, gone.bytes()));
+        await(commands.publish(Invalidation.CHANNEL, invalidation.toBytes()));
     }
 
     @SuppressWarnings("deprecation") // the successor of ZRANGEBYSCORE needs Redis 6.2
-    private int unlinkSome(RedisAsyncCommands<String, byte[]> commands, Invalidation gone) {
-        String index = CacheKey.index(gone.cluster(), gone.scope());
-        var older = Range.<Long>unbounded().lt(gone.index());
+    private int deleteBatch(RedisAsyncCommands<String, byte[]> commands, Invalidation invalidation) {
+        String index = CacheKey.indexKey(invalidation.cluster(), invalidation.scope());
+        var older = Range.<Long>unbounded().lt(invalidation.index());
         List<byte[]> names;
         try {
-            names = await(commands.zrangebyscore(index, older, Limit.create(0, KEYS_AT_ONCE)));
+            names = await(commands.zrangebyscore(index, older, Limit.create(0, BATCH_KEYS_MAX)));
         } catch (RedisTroubleException e) {
-            if (!e.isOfAnotherType()) {
+            if (!e.isWrongType()) {
                 throw e;
             }
             await(commands.unlink(index));
@@ -137,13 +137,13 @@ final class Invalidator implements AutoCloseable {
             return 0;
         }
         // Other programs may have added their keys to our index. Delete only keys with our prefix.
-        String prefix = CacheKey.prefix(gone.cluster(), gone.scope());
+        String prefix = CacheKey.prefix(invalidation.cluster(), invalidation.scope());
         String[] ours = names.stream()
                 .map(name -> new String(name, StandardCharsets.UTF_8))
                 .filter(name -> name.startsWith(prefix))
                 .toArray(String[]::new);
         if (ours.length > 0) {
-            counters.unlinked.add(await(commands.unlink(ours)));
+            counters.keysDeleted.add(await(commands.unlink(ours)));
         }
         await(commands.zrem(index, names.toArray(byte[][]::new)));
         return names.size();
@@ -166,6 +166,6 @@ final class Invalidator implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

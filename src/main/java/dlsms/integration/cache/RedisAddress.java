@@ -15,20 +15,20 @@ import java.util.Optional;
  */
 public final class RedisAddress {
 
-    private static final String FORM = "redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE] or rediss://...";
-    private static final String SECURE = "rediss";
+    private static final String SYNTAX = "redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE] or rediss://...";
+    private static final String TLS_SCHEME = "rediss";
     private static final int DATABASE_DIGITS_MAX = 4;
 
     private final URI url;
     private final Optional<String> user;
     private final Optional<String> password;
-    private final Optional<Path> authority;
+    private final Optional<Path> caFile;
 
-    private RedisAddress(URI url, Optional<String> user, Optional<String> password, Optional<Path> authority) {
+    private RedisAddress(URI url, Optional<String> user, Optional<String> password, Optional<Path> caFile) {
         this.url = url;
         this.user = user;
         this.password = password;
-        this.authority = authority;
+        this.caFile = caFile;
     }
 
     /**
@@ -39,8 +39,8 @@ public final class RedisAddress {
         URI url = url(text);
         String[] credentials =
                 Optional.ofNullable(url.getRawUserInfo()).orElse("").split(":", 2);
-        Optional<String> user = decoded(credentials[0]);
-        Optional<String> inUrl = credentials.length == 2 ? decoded(credentials[1]) : Optional.empty();
+        Optional<String> user = urlDecode(credentials[0]);
+        Optional<String> inUrl = credentials.length == 2 ? urlDecode(credentials[1]) : Optional.empty();
         if (inUrl.isPresent() && password.isPresent()) {
             throw new IllegalArgumentException("there are two passwords: one in the URL, one in the file");
         }
@@ -55,21 +55,21 @@ public final class RedisAddress {
      *
      * @throws IllegalArgumentException if the address doesn't use TLS
      */
-    public RedisAddress signedBy(Path certificate) {
-        if (!url.getScheme().equals(SECURE)) {
-            throw new IllegalArgumentException("only " + SECURE + "://... speaks TLS");
+    public RedisAddress withCaFile(Path certificate) {
+        if (!url.getScheme().equals(TLS_SCHEME)) {
+            throw new IllegalArgumentException("only " + TLS_SCHEME + "://... speaks TLS");
         }
         return new RedisAddress(url, user, password, Optional.of(certificate));
     }
 
-    Optional<Path> authority() {
-        return authority;
+    Optional<Path> caFile() {
+        return caFile;
     }
 
     private static URI url(String text) {
         try {
             URI url = new URI(text);
-            boolean scheme = "redis".equals(url.getScheme()) || SECURE.equals(url.getScheme());
+            boolean scheme = "redis".equals(url.getScheme()) || TLS_SCHEME.equals(url.getScheme());
             String path = Optional.ofNullable(url.getRawPath()).orElse("");
             boolean database = path.matches("/?|/[0-9]{1," + DATABASE_DIGITS_MAX + "}");
             boolean port = url.getPort() == -1 || (url.getPort() >= 1 && url.getPort() <= 65_535);
@@ -79,20 +79,20 @@ public final class RedisAddress {
         } catch (URISyntaxException e) {
             // Ignore the exception, because its message would contain the password.
         }
-        throw new IllegalArgumentException("must be " + FORM);
+        throw new IllegalArgumentException("must be " + SYNTAX);
     }
 
-    private static Optional<String> decoded(String part) {
+    private static Optional<String> urlDecode(String part) {
         return Optional.of(URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8))
                 .filter(text -> !text.isEmpty());
     }
 
-    /** @param handshake time limit for establishing a connection */
-    RedisURI uri(Duration handshake) {
+    /** @param handshakeTimeout time limit for establishing a connection */
+    RedisURI toRedisUri(Duration handshakeTimeout) {
         var uri = RedisURI.Builder.redis(host(), port())
-                .withSsl(url.getScheme().equals(SECURE))
+                .withSsl(url.getScheme().equals(TLS_SCHEME))
                 .withDatabase(database())
-                .withTimeout(handshake);
+                .withTimeout(handshakeTimeout);
         if (user.isPresent()) {
             uri.withAuthentication(user.get(), password.orElse(""));
         } else {

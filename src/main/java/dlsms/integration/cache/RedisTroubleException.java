@@ -13,7 +13,7 @@ final class RedisTroubleException extends RuntimeException {
         super(why.toString(), why);
     }
 
-    boolean isOfAnotherType() {
-        return getCause() != null && RedisAnswers.isOfAnotherType(getCause());
+    boolean isWrongType() {
+        return getCause() != null && RedisStore.isWrongType(getCause());
     }
 }

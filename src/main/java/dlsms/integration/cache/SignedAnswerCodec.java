@@ -20,11 +20,11 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class SignedAnswerCodec {
 
-    private static final byte FORMAT = 1;
+    private static final byte FORMAT_VERSION = 1;
     private static final String ALGORITHM = "HmacSHA256";
-    private static final String PURPOSE = "dlsms cache " + FORMAT;
+    private static final String PURPOSE = "dlsms cache " + FORMAT_VERSION;
     private static final int MAC_BYTES = 32;
-    private static final int HEAD_BYTES = 1 + 2 * (Long.BYTES + Integer.BYTES) + Integer.BYTES;
+    private static final int HEADER_BYTES = 1 + 2 * (Long.BYTES + Integer.BYTES) + Integer.BYTES;
 
     private final SecretKeySpec secret;
 
@@ -37,26 +37,26 @@ final class SignedAnswerCodec {
         this.secret = new SecretKeySpec(mac(from).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
     }
 
-    byte[] close(CacheKey key, CachedAnswer<byte[]> answer) {
+    byte[] encode(CacheKey key, CachedAnswer<byte[]> answer) {
         byte[] query = key.query().getBytes(StandardCharsets.UTF_8);
-        var value = ByteBuffer.allocate(HEAD_BYTES + query.length + answer.value().length + MAC_BYTES)
-                .put(FORMAT);
-        put(value, answer.from());
-        put(value, answer.until());
+        var value = ByteBuffer.allocate(HEADER_BYTES + query.length + answer.value().length + MAC_BYTES)
+                .put(FORMAT_VERSION);
+        putInstant(value, answer.validFrom());
+        putInstant(value, answer.validUntil());
         value.putInt(query.length).put(query).put(answer.value());
         return value.put(mac(key, value.array(), value.position())).array();
     }
 
     /** Decodes a value. Returns empty unless a cluster node wrote it for this key. */
-    Optional<CachedAnswer<byte[]>> open(CacheKey key, byte[] bytes) {
+    Optional<CachedAnswer<byte[]>> decode(CacheKey key, byte[] bytes) {
         int length = bytes.length - MAC_BYTES;
-        if (length < HEAD_BYTES || bytes[0] != FORMAT || !hasMac(key, bytes, length)) {
+        if (length < HEADER_BYTES || bytes[0] != FORMAT_VERSION || !hasValidMac(key, bytes, length)) {
             return Optional.empty();
         }
         try {
             var value = ByteBuffer.wrap(bytes, 1, length - 1);
-            Instant from = instant(value);
-            Instant until = instant(value);
+            Instant from = readInstant(value);
+            Instant until = readInstant(value);
             byte[] query = new byte[value.getInt()];
             value.get(query);
             byte[] answer = new byte[value.remaining()];
@@ -70,15 +70,15 @@ final class SignedAnswerCodec {
         }
     }
 
-    private static void put(ByteBuffer to, Instant moment) {
+    private static void putInstant(ByteBuffer to, Instant moment) {
         to.putLong(moment.getEpochSecond()).putInt(moment.getNano());
     }
 
-    private static Instant instant(ByteBuffer from) {
+    private static Instant readInstant(ByteBuffer from) {
         return Instant.ofEpochSecond(from.getLong(), from.getInt());
     }
 
-    private boolean hasMac(CacheKey key, byte[] bytes, int length) {
+    private boolean hasValidMac(CacheKey key, byte[] bytes, int length) {
         var found = new byte[MAC_BYTES];
         System.arraycopy(bytes, length, found, 0, MAC_BYTES);
         return MessageDigest.isEqual(found, mac(key, bytes, length));
@@ -86,7 +86,7 @@ final class SignedAnswerCodec {
 
     private byte[] mac(CacheKey key, byte[] bytes, int length) {
         Mac mac = mac(secret);
-        mac.update(key.text().getBytes(StandardCharsets.UTF_8));
+        mac.update(key.redisKey().getBytes(StandardCharsets.UTF_8));
         mac.update((byte) 0); // separates key and value, because no key contains this byte
         mac.update(bytes, 0, length);
         return mac.doFinal();

@@ -13,34 +13,34 @@ final class StableScopes {
     /** The maximum number of tracked scopes. At this limit the map is cleared. */
     static final int SCOPES_MAX = 10_000;
 
-    private final long afterNanos;
-    private final LongSupplier nanos;
-    private final ConcurrentHashMap<String, Since> scopes = new ConcurrentHashMap<>();
+    private final long settleNanos;
+    private final LongSupplier nanoClock;
+    private final ConcurrentHashMap<String, LastChange> scopes = new ConcurrentHashMap<>();
 
-    /** @param after how long a scope must stay unchanged to count as stable */
-    StableScopes(Duration after, LongSupplier nanos) {
-        this.afterNanos = after.toNanos();
-        this.nanos = nanos;
+    /** @param settleTime how long a scope must stay unchanged to count as stable */
+    StableScopes(Duration settleTime, LongSupplier nanos) {
+        this.settleNanos = settleTime.toNanos();
+        this.nanoClock = nanos;
     }
 
-    private record Since(long version, long nanos) {}
+    private record LastChange(long version, long nanos) {}
 
     /**
      * Returns whether the key's scope has stayed at this version long enough to be stable, as far as this process
      * knows.
      */
-    boolean is(CacheKey key) {
-        long now = nanos.getAsLong();
+    boolean isStable(CacheKey key) {
+        long now = nanoClock.getAsLong();
         if (scopes.size() >= SCOPES_MAX) {
             scopes.clear();
         }
-        Since since = scopes.compute(key.scope(), (scope, known) -> {
-            if (known == null) {
+        LastChange lastChange = scopes.compute(key.scope(), (scope, previous) -> {
+            if (previous == null) {
                 // A scope that is new to this process may have been stable for days.
-                return new Since(key.version(), now - afterNanos);
+                return new LastChange(key.version(), now - settleNanos);
             }
-            return known.version() < key.version() ? new Since(key.version(), now) : known;
+            return previous.version() < key.version() ? new LastChange(key.version(), now) : previous;
         });
-        return since.version() == key.version() && now - since.nanos() >= afterNanos;
+        return lastChange.version() == key.version() && now - lastChange.nanos() >= settleNanos;
     }
 }

@@ -5,7 +5,7 @@ public final class Html {
 
     private Html() {}
 
-    public static String escaped(String text) {
+    public static String escape(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

@@ -12,26 +12,26 @@ import java.util.regex.Matcher;
 /** The texts that readers of one language see. Immutable. */
 public final class Language {
 
-    static final String NAME = "language:name";
-    static final String DIRECTION = "language:direction";
-    static final String FORMATS = "language:formats";
+    static final String NAME_KEY = "language:name";
+    static final String DIRECTION_KEY = "language:direction";
+    static final String FORMATS_KEY = "language:formats";
 
     private static final char RIGHT_TO_LEFT_MARK = '\u200f';
 
     private final String tag;
-    private final Map<String, Text> texts;
-    private final Set<String> inEnglish;
+    private final Map<String, LocalizedText> texts;
+    private final Set<String> fallbackKeys;
     private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
 
-    /** @param inEnglish the keys of the texts that fall back to English */
-    Language(String tag, Map<String, Text> texts, Set<String> inEnglish) {
+    /** @param fallbackKeys the keys of the texts that fall back to English */
+    Language(String tag, Map<String, LocalizedText> texts, Set<String> fallbackKeys) {
         this.tag = tag;
         this.texts = Collections.unmodifiableMap(texts);
-        this.inEnglish = inEnglish;
-        for (Text text : texts.values()) {
+        this.fallbackKeys = fallbackKeys;
+        for (LocalizedText text : texts.values()) {
             var forms = new LinkedHashMap<>(text.forms());
             if (text.isPlural()) {
-                forms.putIfAbsent(text.key() + "_other", text.general()); // the pages fall back to this form
+                forms.putIfAbsent(text.key() + "_other", text.defaultForm()); // the pages fall back to this form
             }
             forms.forEach((key, wording) -> {
                 String[] parts = key.split(":", 2);
@@ -48,7 +48,7 @@ public final class Language {
 
     /** Returns {@code ltr} or {@code rtl}. */
     public String direction() {
-        return texts.get(DIRECTION).general();
+        return texts.get(DIRECTION_KEY).defaultForm();
     }
 
     public boolean isRightToLeft() {
@@ -56,17 +56,17 @@ public final class Language {
     }
 
     /** Marks a line of plain text as right-to-left if needed, because it may begin with a Latin seat label. */
-    public String directed(String line) {
+    public String withDirectionMark(String line) {
         return isRightToLeft() && !line.isEmpty() ? RIGHT_TO_LEFT_MARK + line : line;
     }
 
     /** Returns the locale for dates where the reader's region is unknown. */
-    public Locale formats() {
-        return Locale.forLanguageTag(texts.get(FORMATS).general());
+    public Locale formatLocale() {
+        return Locale.forLanguageTag(texts.get(FORMATS_KEY).defaultForm());
     }
 
-    /** Returns all texts by {@link Text#key}. */
-    public Map<String, Text> texts() {
+    /** Returns all texts by {@link LocalizedText#key}. */
+    public Map<String, LocalizedText> texts() {
         return texts;
     }
 
@@ -81,14 +81,14 @@ public final class Language {
 
     /** Returns whether readers see English words for lack of a translation. */
     public boolean isUntranslated(String key) {
-        return inEnglish.contains(key)
+        return fallbackKeys.contains(key)
                 && !key.startsWith("language:")
                 && texts.get(key).hasWords();
     }
 
     /** Returns the keys in a section that need English plural rules. In French, for example, 0 is singular. */
-    public List<String> englishPlurals(String section) {
-        return inEnglish.stream()
+    public List<String> englishPluralKeys(String section) {
+        return fallbackKeys.stream()
                 .filter(key -> key.startsWith(section + ":") && texts.get(key).isPlural())
                 .map(key -> key.substring(section.length() + 1))
                 .sorted()
@@ -99,20 +99,20 @@ public final class Language {
      * Returns a text with its placeholders filled in, or empty if the key is unknown or a value is missing. The value
      * {@code count} selects the plural form.
      */
-    public Optional<String> say(String section, String key, Map<String, String> values) {
+    public Optional<String> format(String section, String key, Map<String, String> values) {
         return Optional.ofNullable(texts.get(section + ":" + key))
-                .map(text -> select(text, values))
-                .filter(wording -> values.keySet().containsAll(Text.placeholders(wording)))
-                .map(wording -> Text.PLACEHOLDER
+                .map(text -> selectForm(text, values))
+                .filter(wording -> values.keySet().containsAll(LocalizedText.placeholders(wording)))
+                .map(wording -> LocalizedText.PLACEHOLDER
                         .matcher(wording)
                         .replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1)))));
     }
 
-    private String select(Text text, Map<String, String> values) {
+    private String selectForm(LocalizedText text, Map<String, String> values) {
         if (!text.isPlural() || !values.containsKey("count")) {
-            return text.general();
+            return text.defaultForm();
         }
-        String form = Text.pluralRules(inEnglish.contains(text.key()) ? Translations.ENGLISH : tag)
+        String form = LocalizedText.pluralRules(fallbackKeys.contains(text.key()) ? Translations.ENGLISH : tag)
                 .select(Long.parseLong(values.get("count")));
         return text.form(text.key() + "_" + form);
     }

@@ -27,12 +27,12 @@ public final class LanguageFiles {
     private static final String EXTENSION = ".json";
     private static final int KEY_CHARS_MAX = 100;
 
-    private static final Pattern POSITION = Pattern.compile("line \\d+ column \\d+");
+    private static final Pattern ERROR_POSITION = Pattern.compile("line \\d+ column \\d+");
 
     private LanguageFiles() {}
 
     /** Reads all files that are part of the program. */
-    static Map<String, Map<String, Text>> bundled() {
+    static Map<String, Map<String, LocalizedText>> readBundled() {
         URI english = URI.create(
                 LanguageFiles.class.getResource(FOLDER + "/en" + EXTENSION).toString());
         try {
@@ -47,8 +47,8 @@ public final class LanguageFiles {
         }
     }
 
-    private static Map<String, Map<String, Text>> readFolder(Path folder) throws IOException {
-        var languages = new TreeMap<String, Map<String, Text>>();
+    private static Map<String, Map<String, LocalizedText>> readFolder(Path folder) throws IOException {
+        var languages = new TreeMap<String, Map<String, LocalizedText>>();
         try (var files = Files.newDirectoryStream(folder, "*" + EXTENSION)) {
             for (Path file : files) {
                 String tag =
@@ -57,7 +57,7 @@ public final class LanguageFiles {
                     Map<String, String> entries = parse(Files.readAllBytes(file));
                     // Translation tools write empty texts for untranslated keys. In English, they are empty by default.
                     entries.values().removeIf(text -> text.isEmpty() && !tag.equals(Translations.ENGLISH));
-                    languages.put(tag, Text.group(entries));
+                    languages.put(tag, LocalizedText.group(entries));
                 } catch (ParseException e) {
                     throw new IOException(file + ": " + e.getMessage(), e);
                 }
@@ -96,7 +96,7 @@ public final class LanguageFiles {
             json.endObject();
             require(json.peek() == JsonToken.END_DOCUMENT, "the file continues after the JSON object");
         } catch (IOException e) {
-            Matcher position = POSITION.matcher(String.valueOf(e.getMessage()));
+            Matcher position = ERROR_POSITION.matcher(String.valueOf(e.getMessage()));
             throw new ParseException(
                     "the file is not valid JSON" + (position.find() ? " at " + position.group() : "")
                             + (entries.isEmpty()
@@ -131,16 +131,17 @@ public final class LanguageFiles {
         require(file.length > 0, "the file is empty");
         boolean isUtf16 = file[0] == (byte) 0xff || file[0] == (byte) 0xfe;
         String text = new String(file, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        int broken = Math.max(text.indexOf('\ufffd'), text.indexOf(0));
-        if (broken >= 0) {
-            long line = text.substring(0, broken + 1).lines().count();
-            throw new ParseException("line " + line + " has an unreadable character; save the file as UTF-8", broken);
+        int invalidIndex = Math.max(text.indexOf('\ufffd'), text.indexOf(0));
+        if (invalidIndex >= 0) {
+            long line = text.substring(0, invalidIndex + 1).lines().count();
+            throw new ParseException(
+                    "line " + line + " has an unreadable character; save the file as UTF-8", invalidIndex);
         }
         return text;
     }
 
-    private static void require(boolean holds, String problem) throws ParseException {
-        if (!holds) {
+    private static void require(boolean condition, String problem) throws ParseException {
+        if (!condition) {
             throw new ParseException(problem, 0);
         }
     }

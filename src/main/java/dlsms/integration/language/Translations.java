@@ -27,68 +27,72 @@ public final class Translations {
     /** Longer tags are ignored, because the cost of matching one grows with the square of its length. */
     private static final int TAG_CHARS_MAX = 100;
 
-    private static final Pattern WANTED = Pattern.compile("(?i)(?!und\\b)[a-z]{2,3}(-[a-z0-9-]+)?");
+    private static final Pattern ACCEPTED_TAG = Pattern.compile("(?i)(?!und\\b)[a-z]{2,3}(-[a-z0-9-]+)?");
 
     /** Defers reading the files until the first use. */
     private static final class Bundled {
-        static final Map<String, Map<String, Text>> FILES = LanguageFiles.bundled();
+        static final Map<String, Map<String, LocalizedText>> FILES = LanguageFiles.readBundled();
         static final Translations ALL = new Translations(Map.of(), "");
     }
 
-    private final Map<String, Map<String, Text>> own = new TreeMap<>();
+    private final Map<String, Map<String, LocalizedText>> customTexts = new TreeMap<>();
     private final NavigableMap<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Map<String, Language> merged = new ConcurrentHashMap<>();
+    private final Map<String, Language> mergedLanguages = new ConcurrentHashMap<>();
 
     private final LocaleMatcher matcher;
     private final String defaultLanguage;
-    private final String ownTextsHash;
+    private final String customTextsHash;
 
-    private Translations(Map<String, Map<String, String>> entries, String wantedDefault) {
+    private Translations(Map<String, Map<String, String>> entries, String preferredDefault) {
         var sorted = new TreeMap<String, Map<String, String>>();
         entries.forEach((tag, texts) -> sorted.put(tag, new TreeMap<>(texts)));
-        ownTextsHash = Sha256.hex(sorted + wantedDefault);
-        entries.forEach((tag, texts) -> own.put(tag, Text.group(texts)));
-        Stream.concat(Bundled.FILES.keySet().stream(), own.keySet().stream()).forEach(tag -> names.put(tag, name(tag)));
+        customTextsHash = Sha256.hex(sorted + preferredDefault);
+        entries.forEach((tag, texts) -> customTexts.put(tag, LocalizedText.group(texts)));
+        Stream.concat(Bundled.FILES.keySet().stream(), customTexts.keySet().stream())
+                .forEach(tag -> names.put(tag, name(tag)));
         matcher = LocaleMatcher.builder()
                 .setSupportedULocales(
                         names.keySet().stream().map(ULocale::forLanguageTag).toList())
                 .setNoDefaultLocale()
                 .build();
-        defaultLanguage = match(wantedDefault).orElse(ENGLISH);
+        defaultLanguage = match(preferredDefault).orElse(ENGLISH);
     }
 
     public static Translations bundled() {
         return Bundled.ALL;
     }
 
-    /** Adds the library's own texts, by language tag and full key. Texts that fail {@link TextCheck} are ignored. */
-    public static Translations with(Map<String, Map<String, String>> own) {
-        return with(own, "");
+    /**
+     * Adds the library's own texts, by language tag and full key. Texts that fail {@link TranslationValidator} are
+     * ignored.
+     */
+    public static Translations withCustomTexts(Map<String, Map<String, String>> custom) {
+        return withCustomTexts(custom, "");
     }
 
     /** @param defaultLanguage the language for readers whose own is unknown or unavailable; empty for English */
-    public static Translations with(Map<String, Map<String, String>> own, String defaultLanguage) {
-        return own.isEmpty() && defaultLanguage.isEmpty() ? bundled() : new Translations(own, defaultLanguage);
+    public static Translations withCustomTexts(Map<String, Map<String, String>> custom, String defaultLanguage) {
+        return custom.isEmpty() && defaultLanguage.isEmpty() ? bundled() : new Translations(custom, defaultLanguage);
     }
 
     /** Returns the bundled English texts, which define the keys and their placeholders. */
-    public static Map<String, Text> english() {
+    public static Map<String, LocalizedText> english() {
         return bundledFile(ENGLISH);
     }
 
     /** Returns the texts in a bundled file, or none if the language has no file. */
-    public static Map<String, Text> bundledFile(String tag) {
+    public static Map<String, LocalizedText> bundledFile(String tag) {
         return Collections.unmodifiableMap(Bundled.FILES.getOrDefault(tag, Map.of()));
     }
 
     /** Returns the library's own texts in a language, including those that are ignored. */
-    public Map<String, Text> ownFile(String tag) {
-        return Collections.unmodifiableMap(own.getOrDefault(tag, Map.of()));
+    public Map<String, LocalizedText> customFile(String tag) {
+        return Collections.unmodifiableMap(customTexts.getOrDefault(tag, Map.of()));
     }
 
     /** Returns a hash that is the same on all nodes, and changes with the library's own texts and default language. */
-    public String ownTextsHash() {
-        return ownTextsHash;
+    public String customTextsHash() {
+        return customTextsHash;
     }
 
     /** Returns each language's name for itself, by tag. */
@@ -118,23 +122,23 @@ public final class Translations {
     }
 
     /** Returns what would be wrong with a language's description if the library had these texts for it. */
-    public List<String> descriptionProblems(String tag, Map<String, Text> ownTexts) {
+    public List<String> validateDescription(String tag, Map<String, LocalizedText> proposedTexts) {
         var file = new LinkedHashMap<>(bundledFile(tag));
-        file.putAll(ownTexts);
-        return TextCheck.descriptionProblems(tag, file, names);
+        file.putAll(proposedTexts);
+        return TranslationValidator.validateDescription(tag, file, names);
     }
 
     /** Finds the closest language: {@code de} for {@code de-AT}, {@code zh-TW} for {@code zh-HK}, and so on. */
     private Optional<String> match(String... preferred) {
-        List<String> wanted = Stream.of(preferred)
-                .filter(tag ->
-                        tag.length() <= TAG_CHARS_MAX && WANTED.matcher(tag).matches())
+        List<String> candidates = Stream.of(preferred)
+                .filter(tag -> tag.length() <= TAG_CHARS_MAX
+                        && ACCEPTED_TAG.matcher(tag).matches())
                 .toList();
-        if (!wanted.isEmpty() && names.containsKey(wanted.getFirst())) {
-            return Optional.of(names.ceilingKey(wanted.getFirst())); // ICU takes zh and zh-CN for the same
+        if (!candidates.isEmpty() && names.containsKey(candidates.getFirst())) {
+            return Optional.of(names.ceilingKey(candidates.getFirst())); // ICU takes zh and zh-CN for the same
         }
         // ICU never offers another script, but it is closer than another language.
-        List<ULocale> locales = wanted.stream()
+        List<ULocale> locales = candidates.stream()
                 .flatMap(tag -> Stream.concat(Stream.of(tag), variants(tag)))
                 .map(ULocale::forLanguageTag)
                 .toList();
@@ -151,42 +155,43 @@ public final class Translations {
     }
 
     private String name(String tag) {
-        return Optional.ofNullable(ownFile(tag).get(Language.NAME))
+        return Optional.ofNullable(customFile(tag).get(Language.NAME_KEY))
                 .filter(text -> isUsable(tag, text))
-                .or(() -> Optional.ofNullable(bundledFile(tag).get(Language.NAME)))
-                .map(Text::general)
+                .or(() -> Optional.ofNullable(bundledFile(tag).get(Language.NAME_KEY)))
+                .map(LocalizedText::defaultForm)
                 .orElse(tag);
     }
 
     private Language language(String tag) {
         // Unlike computeIfAbsent, this never makes the main loop wait for another thread.
-        if (!merged.containsKey(tag)) {
-            merged.putIfAbsent(tag, merge(tag, true));
+        if (!mergedLanguages.containsKey(tag)) {
+            mergedLanguages.putIfAbsent(tag, merge(tag, true));
         }
-        return merged.get(tag);
+        return mergedLanguages.get(tag);
     }
 
-    private Language merge(String tag, boolean withOwnFile) {
-        List<String> bases = LanguageTags.withBases(tag);
+    private Language merge(String tag, boolean includeCustom) {
+        List<String> bases = LanguageTags.fallbackChain(tag);
         var texts = new LinkedHashMap<>(english());
-        var inEnglish = new HashSet<>(texts.keySet());
+        var fallbackKeys = new HashSet<>(texts.keySet());
         for (String layer : Stream.concat(Stream.of(ENGLISH), bases.reversed().stream())
                 .distinct()
                 .toList()) {
-            Stream<Text> bundled = bundledFile(layer).values().stream().filter(text -> texts.containsKey(text.key()));
-            Stream<Text> overrides = ownFile(layer).values().stream()
-                    .filter(text -> (withOwnFile || !layer.equals(tag)) && isUsable(layer, text));
+            Stream<LocalizedText> bundled =
+                    bundledFile(layer).values().stream().filter(text -> texts.containsKey(text.key()));
+            Stream<LocalizedText> overrides = customFile(layer).values().stream()
+                    .filter(text -> (includeCustom || !layer.equals(tag)) && isUsable(layer, text));
             Stream.concat(bundled, overrides).forEach(text -> {
                 texts.put(text.key(), text);
                 if (bases.contains(layer)) {
-                    inEnglish.remove(text.key());
+                    fallbackKeys.remove(text.key());
                 }
             });
         }
-        return new Language(tag, texts, inEnglish);
+        return new Language(tag, texts, fallbackKeys);
     }
 
-    private static boolean isUsable(String tag, Text text) {
-        return TextCheck.problem(tag, text).isEmpty();
+    private static boolean isUsable(String tag, LocalizedText text) {
+        return TranslationValidator.validate(tag, text).isEmpty();
     }
 }

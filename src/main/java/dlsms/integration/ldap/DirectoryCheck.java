@@ -25,60 +25,62 @@ public final class DirectoryCheck implements SignInCheck {
     }
 
     @Override
-    public String subject() {
+    public String description() {
         return "the directory at " + settings;
     }
 
     @Override
     public Findings run() {
-        var found = new Findings();
+        var findings = new Findings();
         try (var opened = connections.open()) {
-            if (opened.plainWhy().isEmpty()) {
-                found.notes().add("the connection is encrypted");
+            if (opened.unencryptedReason().isEmpty()) {
+                findings.notes().add("the connection is encrypted");
             } else if (!opened.isLoopback()) {
-                found.problems()
-                        .add("passwords travel unencrypted, because " + opened.plainWhy()
+                findings.problems()
+                        .add("passwords travel unencrypted, because " + opened.unencryptedReason()
                                 + ". Use ldaps://, or --ldap-ca"
                                 + " if the directory's certificate is of the university's own authority");
             }
-            if (settings.people() instanceof DirectorySettings.BySearch bySearch) {
-                search(bySearch, opened.connection(), found);
+            if (settings.lookup() instanceof DirectorySettings.BySearch bySearch) {
+                checkSearch(bySearch, opened.connection(), findings);
             } else {
-                found.notes().add("whether people find their entry can only be seen when somebody signs in");
+                findings.notes().add("whether people find their entry can only be seen when somebody signs in");
             }
         } catch (LDAPException e) {
-            found.problems().add("there is no connection: " + ConnectionFault.explain(e));
+            findings.problems().add("there is no connection: " + LdapConnectionErrors.explain(e));
         }
-        return found;
+        return findings;
     }
 
-    private void search(DirectorySettings.BySearch bySearch, LDAPConnection connection, Findings found)
+    private void checkSearch(DirectorySettings.BySearch bySearch, LDAPConnection connection, Findings findings)
             throws LDAPException {
         try {
-            bySearch.signIn(connection);
+            bySearch.bind(connection);
         } catch (LDAPException e) {
-            found.problems().add(e.getMessage() + ". Check --ldap-search-login and its password file");
+            findings.problems().add(e.getMessage() + ". Check --ldap-search-login and its password file");
             return;
         }
-        if (!settings.servers().base().isNullDN()
-                && entry(connection, settings.servers().base().toString()).isEmpty()) {
+        if (!settings.servers().baseDn().isNullDN()
+                && findEntry(connection, settings.servers().baseDn().toString()).isEmpty()) {
             RootDSE root = connection.getRootDSE();
             String[] names = root == null ? null : root.getNamingContextDNs();
-            found.problems()
-                    .add("the base DN '" + settings.servers().base() + "' doesn't exist, or may not be read"
+            findings.problems()
+                    .add("the base DN '" + settings.servers().baseDn() + "' doesn't exist, or may not be read"
                             + (names == null ? "" : ". The directory has " + String.join(" and ", names)));
-        } else if (findsNobody(bySearch, connection)) {
-            found.problems()
-                    .add("no name can be found: below '" + settings.servers().base() + "' the search account sees no"
+        } else if (matchesNoEntry(bySearch, connection)) {
+            findings.problems()
+                    .add("no name can be found: below '" + settings.servers().baseDn() + "' the search account sees no"
                             + " entry for " + bySearch.filter() + ". Check --ldap-filter, --ldap-id and its rights");
         }
         for (String group : Stream.concat(
-                        Stream.of(settings.details().staff(), settings.details().operator())
+                        Stream.of(
+                                        settings.mapping().staffGroup(),
+                                        settings.mapping().operatorGroup())
                                 .flatMap(Optional::stream),
-                        settings.details().roles().groups().stream().map(RoleGroups.Group::name))
+                        settings.mapping().roles().groups().stream().map(RoleGroups.Group::name))
                 .toList()) {
-            if (entry(connection, group).isEmpty()) {
-                found.problems().add("the group '" + group + "' doesn't exist, or may not be read");
+            if (findEntry(connection, group).isEmpty()) {
+                findings.problems().add("the group '" + group + "' doesn't exist, or may not be read");
             }
         }
     }
@@ -87,9 +89,10 @@ public final class DirectoryCheck implements SignInCheck {
      * Returns whether the filter matches no entry. A search that hits a size or time limit is inconclusive and yields
      * false.
      */
-    private boolean findsNobody(DirectorySettings.BySearch bySearch, LDAPConnection connection) throws LDAPException {
-        String base = settings.servers().base().toString();
-        var request = new SearchRequest(base, SearchScope.SUB, bySearch.anybody(), SearchRequest.NO_ATTRIBUTES);
+    private boolean matchesNoEntry(DirectorySettings.BySearch bySearch, LDAPConnection connection)
+            throws LDAPException {
+        String base = settings.servers().baseDn().toString();
+        var request = new SearchRequest(base, SearchScope.SUB, bySearch.wildcardFilter(), SearchRequest.NO_ATTRIBUTES);
         request.setSizeLimit(1);
         try {
             return connection.search(request).getEntryCount() == 0;
@@ -98,7 +101,7 @@ public final class DirectoryCheck implements SignInCheck {
         }
     }
 
-    private static Optional<SearchResultEntry> entry(LDAPConnection connection, String name) throws LDAPException {
+    private static Optional<SearchResultEntry> findEntry(LDAPConnection connection, String name) throws LDAPException {
         try {
             return Optional.ofNullable(connection.getEntry(name, "objectClass"));
         } catch (LDAPException e) {

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLContext;
 /** Opens connections to the LDAP directory, using the first server that is reachable. Thread-safe. */
 final class DirectoryConnections {
 
-    private static final int ANSWER_MILLIS_MAX = 5_000;
-    private static final int ANSWER_BYTES_MAX = 1 << 20;
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
     private final DirectorySettings.Servers servers;
 
@@ -30,9 +30,9 @@ final class DirectoryConnections {
     /**
      * An open connection to the directory.
      *
-     * @param plainWhy why the connection is not encrypted, or empty if it is encrypted
+     * @param unencryptedReason why the connection is not encrypted, or empty if it is encrypted
      */
-    record Opened(LDAPConnection connection, String plainWhy) implements AutoCloseable {
+    record OpenConnection(LDAPConnection connection, String unencryptedReason) implements AutoCloseable {
 
         boolean isLoopback() {
             return connection.getConnectedInetAddress().isLoopbackAddress();
@@ -45,10 +45,10 @@ final class DirectoryConnections {
     }
 
     /** Connects to the first reachable server. If none is reachable, throws the last server's error. */
-    Opened open() throws LDAPException {
+    OpenConnection open() throws LDAPException {
         var failure = new LDAPException(ResultCode.CONNECT_ERROR, "the name of the host has no address");
         for (LDAPURL server : servers.urls()) {
-            for (InetAddress address : addresses(server.getHost())) {
+            for (InetAddress address : resolve(server.getHost())) {
                 try {
                     return open(server, address);
                 } catch (LDAPException e) {
@@ -60,7 +60,7 @@ final class DirectoryConnections {
     }
 
     /** Returns all addresses of a host. An Active Directory domain name resolves to all of its domain controllers. */
-    private static InetAddress[] addresses(String host) {
+    private static InetAddress[] resolve(String host) {
         try {
             return InetAddress.getAllByName(host);
         } catch (UnknownHostException e) {
@@ -68,40 +68,40 @@ final class DirectoryConnections {
         }
     }
 
-    private Opened open(LDAPURL server, InetAddress address) throws LDAPException {
-        SSLContext tls = tls();
+    private OpenConnection open(LDAPURL server, InetAddress address) throws LDAPException {
+        SSLContext tls = createTlsContext();
         if (server.getScheme().equals("ldaps")) {
-            return new Opened(connected(server, address, tls.getSocketFactory()), "");
+            return new OpenConnection(connect(server, address, tls.getSocketFactory()), "");
         }
-        LDAPConnection connection = connected(server, address, SocketFactory.getDefault());
-        String plainWhy;
+        LDAPConnection connection = connect(server, address, SocketFactory.getDefault());
+        String unencryptedReason;
         try {
-            ExtendedResult answer = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
-            if (answer.getResultCode() == ResultCode.SUCCESS) {
-                return new Opened(connection, "");
+            ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
+            if (result.getResultCode() == ResultCode.SUCCESS) {
+                return new OpenConnection(connection, "");
             }
-            plainWhy = "the directory refuses StartTLS: " + answer.getResultCode();
+            unencryptedReason = "the directory refuses StartTLS: " + result.getResultCode();
         } catch (LDAPException e) {
-            plainWhy = "StartTLS failed: " + e.getMessage();
+            unencryptedReason = "StartTLS failed: " + e.getMessage();
         }
         connection.close();
-        if (servers.encrypted() || servers.authority().isPresent()) {
-            throw new LDAPException(ResultCode.CONFIDENTIALITY_REQUIRED, plainWhy);
+        if (servers.requiresTls() || servers.caFile().isPresent()) {
+            throw new LDAPException(ResultCode.CONFIDENTIALITY_REQUIRED, unencryptedReason);
         }
-        return new Opened(connected(server, address, SocketFactory.getDefault()), plainWhy);
+        return new OpenConnection(connect(server, address, SocketFactory.getDefault()), unencryptedReason);
     }
 
-    private static LDAPConnection connected(LDAPURL server, InetAddress address, SocketFactory sockets)
+    private static LDAPConnection connect(LDAPURL server, InetAddress address, SocketFactory sockets)
             throws LDAPException {
         var options = new LDAPConnectionOptions();
         options.setUseSynchronousMode(true); // avoids a reader thread per connection
-        options.setConnectTimeoutMillis(ANSWER_MILLIS_MAX);
-        options.setResponseTimeoutMillis(ANSWER_MILLIS_MAX);
-        options.setMaxMessageSize(ANSWER_BYTES_MAX);
+        options.setConnectTimeoutMillis(TIMEOUT_MILLIS);
+        options.setResponseTimeoutMillis(TIMEOUT_MILLIS);
+        options.setMaxMessageSize(RESPONSE_BYTES_MAX);
         options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
         var connection = new LDAPConnection(sockets, options);
         try {
-            connection.connect(server.getHost(), address, server.getPort(), ANSWER_MILLIS_MAX);
+            connection.connect(server.getHost(), address, server.getPort(), TIMEOUT_MILLIS);
             return connection;
         } catch (LDAPException e) {
             connection.close();
@@ -110,10 +110,10 @@ final class DirectoryConnections {
     }
 
     /** Creates the TLS context. Reads the CA file on every call, so that a renewed certificate needs no restart. */
-    private SSLContext tls() throws LDAPException {
+    private SSLContext createTlsContext() throws LDAPException {
         try {
-            return servers.authority().isPresent()
-                    ? ServerTrust.in(servers.authority().get())
+            return servers.caFile().isPresent()
+                    ? ServerTrust.fromFile(servers.caFile().get())
                     : SSLContext.getDefault();
         } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
             throw new LDAPException(ResultCode.LOCAL_ERROR, e.getMessage(), e);

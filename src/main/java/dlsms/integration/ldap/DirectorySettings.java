@@ -16,41 +16,41 @@ import javax.naming.ldap.Rdn;
 /**
  * The settings for the university's LDAP directory.
  *
- * @param people how a person's entry is found
- * @param details the attributes and groups that map to account fields and roles
- * @param budget how many wrong passwords may be sent to the directory
+ * @param lookup how a person's entry is found
+ * @param mapping the attributes and groups that map to account fields and roles
+ * @param failureLimit how many wrong passwords may be sent to the directory
  */
-public record DirectorySettings(Servers servers, People people, Details details, Budget budget) {
+public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping mapping, FailureLimit failureLimit) {
 
     /** The placeholder for the ID that the user typed. */
-    public static final String ID = "{}";
+    public static final String ID_PLACEHOLDER = "{}";
 
     /**
      * The directory's servers. The first reachable one is used.
      *
      * @param urls the server URLs, all with the same base DN
-     * @param authority the file with the CA certificates, or empty for Java's default trust store
-     * @param encrypted whether {@code ldap://} requires StartTLS; if false, StartTLS is used when the server supports
+     * @param caFile the file with the CA certificates, or empty for Java's default trust store
+     * @param requiresTls whether {@code ldap://} requires StartTLS; if false, StartTLS is used when the server supports
      *     it
      */
-    public record Servers(List<LDAPURL> urls, Optional<Path> authority, boolean encrypted) {
+    public record Servers(List<LDAPURL> urls, Optional<Path> caFile, boolean requiresTls) {
 
         /**
          * @param urls one or more URLs of the form {@code ldaps://HOST/BASE}, separated by spaces
          * @throws IllegalArgumentException if a URL is invalid
          */
-        public static Servers of(String urls, Optional<Path> authority, boolean encrypted) {
+        public static Servers of(String urls, Optional<Path> caFile, boolean requiresTls) {
             List<LDAPURL> servers = new ArrayList<>();
             for (String url : urls.strip().split("\\s+")) {
-                servers.add(server(url));
+                servers.add(parseUrl(url));
             }
             if (servers.stream().map(LDAPURL::getBaseDN).distinct().count() > 1) {
                 throw new IllegalArgumentException("all servers must have the same base DN");
             }
-            return new Servers(List.copyOf(servers), authority, encrypted);
+            return new Servers(List.copyOf(servers), caFile, requiresTls);
         }
 
-        private static LDAPURL server(String url) {
+        private static LDAPURL parseUrl(String url) {
             try {
                 if (url.matches("ldaps?://[^/]+(/.*)?")) {
                     return new LDAPURL(url);
@@ -61,25 +61,25 @@ public record DirectorySettings(Servers servers, People people, Details details,
             throw new IllegalArgumentException("must be ldaps://HOST/BASE, not '" + url + "'");
         }
 
-        DN base() {
+        DN baseDn() {
             return urls.getFirst().getBaseDN();
         }
     }
 
     /** The method for finding a person's directory entry. */
-    public sealed interface People {}
+    public sealed interface Lookup {}
 
     /** Binds with a name built from the typed ID, and then asks the directory which entry is bound. */
-    public record ByLogin(String login) implements People {
+    public record ByLogin(String template) implements Lookup {
 
-        /** @param login a template such as {@code uid={},ou=people,dc=example,dc=org} or {@code {}@example.org} */
+        /** @param template a template such as {@code uid={},ou=people,dc=example,dc=org} or {@code {}@example.org} */
         public ByLogin {
-            requireId("the name to log in with", login);
+            requirePlaceholder("the name to log in with", template);
         }
 
-        String name(String typed) {
-            boolean isEntry = DN.isValidDN(login.replace(ID, "x"));
-            return login.replace(ID, isEntry ? Rdn.escapeValue(typed) : typed);
+        String bindName(String typed) {
+            boolean isDn = DN.isValidDN(template.replace(ID_PLACEHOLDER, "x"));
+            return template.replace(ID_PLACEHOLDER, isDn ? Rdn.escapeValue(typed) : typed);
         }
     }
 
@@ -89,10 +89,10 @@ public record DirectorySettings(Servers servers, People people, Details details,
      * @param account the account used for searching, or empty for an anonymous search
      * @param filter the search filter template (RFC 4515)
      */
-    public record BySearch(Optional<SearchAccount> account, String filter) implements People {
+    public record BySearch(Optional<SearchAccount> account, String filter) implements Lookup {
 
         public BySearch {
-            requireId("the filter", filter);
+            requirePlaceholder("the filter", filter);
             filter(filter, "x");
         }
 
@@ -101,7 +101,7 @@ public record DirectorySettings(Servers servers, People people, Details details,
             return filter(filter, typed);
         }
 
-        void signIn(LDAPConnection connection) throws LDAPException {
+        void bind(LDAPConnection connection) throws LDAPException {
             if (account.isPresent()) {
                 try {
                     connection.bind(account.get().name(), account.get().password());
@@ -115,15 +115,15 @@ public record DirectorySettings(Servers servers, People people, Details details,
         }
 
         /** Returns a filter that matches every person's entry. */
-        Filter anybody() throws LDAPException {
-            return Filter.create(filter.replace(ID, "*"));
+        Filter wildcardFilter() throws LDAPException {
+            return Filter.create(filter.replace(ID_PLACEHOLDER, "*"));
         }
 
-        private static Filter filter(String form, String typed) {
+        private static Filter filter(String pattern, String typed) {
             try {
-                return Filter.create(form.replace(ID, Filter.encodeValue(typed)));
+                return Filter.create(pattern.replace(ID_PLACEHOLDER, Filter.encodeValue(typed)));
             } catch (LDAPException e) {
-                throw new IllegalArgumentException("the filter '" + form + "' can't be read: " + e.getMessage(), e);
+                throw new IllegalArgumentException("the filter '" + pattern + "' can't be read: " + e.getMessage(), e);
             }
         }
     }
@@ -139,22 +139,22 @@ public record DirectorySettings(Servers servers, People people, Details details,
     /**
      * The attributes and groups that map to account fields and roles.
      *
-     * @param id the student ID attribute, or empty to let {@link PersonReader} choose it
-     * @param group the attribute with the user's group for booking rules
-     * @param staff the staff group's DN
-     * @param operator the operator group's DN
-     * @param nested whether members of nested groups count too; only Active Directory supports this
+     * @param idAttribute the student ID attribute, or empty to let {@link PersonReader} choose it
+     * @param groupAttribute the attribute with the user's group for booking rules
+     * @param staffGroup the staff group's DN
+     * @param operatorGroup the operator group's DN
+     * @param includesNestedGroups whether members of nested groups count too; only Active Directory supports this
      * @param roles the groups of the staff roles, named by DN
      */
-    public record Details(
-            Optional<String> id,
-            Optional<String> group,
-            Optional<String> staff,
-            Optional<String> operator,
-            boolean nested,
+    public record AttributeMapping(
+            Optional<String> idAttribute,
+            Optional<String> groupAttribute,
+            Optional<String> staffGroup,
+            Optional<String> operatorGroup,
+            boolean includesNestedGroups,
             RoleGroups roles) {
 
-        public Details(
+        public AttributeMapping(
                 Optional<String> id,
                 Optional<String> group,
                 Optional<String> staff,
@@ -167,13 +167,13 @@ public record DirectorySettings(Servers servers, People people, Details details,
     /**
      * The per-account limit on wrong passwords sent to the directory, which prevents account lockouts.
      *
-     * @param pause how long after the last wrong password the count is reset, as in a directory's lockout policy
+     * @param resetAfter how long after the last wrong password the count is reset, as in a directory's lockout policy
      */
-    public record Budget(int passwordsMax, Duration pause) {}
+    public record FailureLimit(int failuresMax, Duration resetAfter) {}
 
-    private static void requireId(String what, String text) {
-        if (!text.contains(ID)) {
-            throw new IllegalArgumentException(what + " must have " + ID + " in the place of the ID");
+    private static void requirePlaceholder(String label, String text) {
+        if (!text.contains(ID_PLACEHOLDER)) {
+            throw new IllegalArgumentException(label + " must have " + ID_PLACEHOLDER + " in the place of the ID");
         }
     }
 

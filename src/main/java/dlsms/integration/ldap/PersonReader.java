@@ -5,8 +5,8 @@ import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.RDN;
 import com.unboundid.ldap.sdk.SearchResultEntry;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Role;
 import dlsms.integration.auth.Person;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 final class PersonReader {
 
     /** The attributes for the account name, in order of preference. In Active Directory, only the first is unique. */
-    private static final List<String> IDS = List.of("sAMAccountName", "uid");
+    private static final List<String> ID_ATTRIBUTES = List.of("sAMAccountName", "uid");
 
-    private static final List<String> NAMES = List.of("displayName", "cn");
+    private static final List<String> NAME_ATTRIBUTES = List.of("displayName", "cn");
 
     private static final String MAIL = "mail";
 
@@ -32,79 +32,83 @@ final class PersonReader {
      * The permanent id attributes, in order of preference. FreeIPA has the last three and 389 Directory Server the last
      * two, some only after an upgrade. The fixed order keeps a person's id stable.
      */
-    private static final List<String> SUBJECTS = List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
+    private static final List<String> SUBJECT_ATTRIBUTES =
+            List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
 
     /** The DN components that name the directory itself. Other components locate an entry within it. */
-    private static final Set<String> DIRECTORY_PARTS = Set.of("dc", "o", "c", "l", "st");
+    private static final Set<String> ROOT_RDN_TYPES = Set.of("dc", "o", "c", "l", "st");
 
-    private final DN base;
-    private final DirectorySettings.Details details;
+    private final DN baseDn;
+    private final DirectorySettings.AttributeMapping mapping;
 
     PersonReader(DirectorySettings settings) {
-        this.base = settings.servers().base();
-        this.details = settings.details();
+        this.baseDn = settings.servers().baseDn();
+        this.mapping = settings.mapping();
     }
 
     /**
      * Returns the attributes to request. Most directories return the permanent ids only if they are requested by name.
      */
     List<String> attributes() {
-        List<String> all = new ArrayList<>(List.of(PersonEntries.PRINCIPAL, LibraryRoles.GROUPS, MAIL));
-        Stream.of(IDS, NAMES, SUBJECTS).forEach(all::addAll);
-        Stream.of(details.id(), details.group()).flatMap(Optional::stream).forEach(all::add);
+        List<String> all =
+                new ArrayList<>(List.of(PersonEntryFinder.PRINCIPAL_ATTRIBUTE, DirectoryRoleResolver.MEMBER_OF, MAIL));
+        Stream.of(ID_ATTRIBUTES, NAME_ATTRIBUTES, SUBJECT_ATTRIBUTES).forEach(all::addAll);
+        Stream.of(mapping.idAttribute(), mapping.groupAttribute())
+                .flatMap(Optional::stream)
+                .forEach(all::add);
         return all;
     }
 
-    Person person(SearchResultEntry own, Optional<Role> role) throws LDAPException, UnclearException {
-        String id = id(own);
+    Person read(SearchResultEntry entry, Optional<Role> role) throws LDAPException, UnclearException {
+        String id = studentId(entry);
         return new Person(
-                subject(own).map(subject -> new ExternalIdentity(issuer(own), subject)),
+                subject(entry).map(subject -> new ExternalIdentity(issuer(entry), subject)),
                 id,
-                first(own, NAMES).map(Attribute::getValue).orElse(id),
-                group(own),
+                firstAttribute(entry, NAME_ATTRIBUTES).map(Attribute::getValue).orElse(id),
+                group(entry),
                 role,
-                first(own, List.of(MAIL)).map(Attribute::getValue));
+                firstAttribute(entry, List.of(MAIL)).map(Attribute::getValue));
     }
 
     /**
      * Returns the student ID. If the attribute has several values, which are unordered, uses the value in the entry's
      * RDN.
      */
-    private String id(SearchResultEntry own) throws LDAPException, UnclearException {
-        List<String> names = details.id().map(List::of).orElse(IDS);
-        Attribute id = first(own, names)
-                .orElseThrow(() -> new UnclearException("the entry " + own.getDN() + " has no "
+    private String studentId(SearchResultEntry entry) throws LDAPException, UnclearException {
+        List<String> names = mapping.idAttribute().map(List::of).orElse(ID_ATTRIBUTES);
+        Attribute id = firstAttribute(entry, names)
+                .orElseThrow(() -> new UnclearException("the entry " + entry.getDN() + " has no "
                         + String.join(" or ", names) + ": --ldap-id names the attribute with people's IDs"));
         if (id.size() == 1) {
             return id.getValue();
         }
-        RDN name = own.getRDN();
+        RDN name = entry.getRDN();
         for (int i = 0; i < name.getAttributeNames().length; i++) {
             if (name.getAttributeNames()[i].equalsIgnoreCase(id.getBaseName())) {
                 return name.getAttributeValues()[i];
             }
         }
-        throw new UnclearException("the entry " + own.getDN() + " has several values of " + id.getName());
+        throw new UnclearException("the entry " + entry.getDN() + " has several values of " + id.getName());
     }
 
     /** Returns the person's group. Returns empty if the attribute has several values, because they are unordered. */
-    private Optional<String> group(SearchResultEntry own) {
-        return details.group()
-                .flatMap(name -> first(own, List.of(name)))
+    private Optional<String> group(SearchResultEntry entry) {
+        return mapping.groupAttribute()
+                .flatMap(name -> firstAttribute(entry, List.of(name)))
                 .filter(value -> value.size() == 1)
                 .map(Attribute::getValue);
     }
 
-    private static Optional<Attribute> first(SearchResultEntry own, List<String> names) {
+    private static Optional<Attribute> firstAttribute(SearchResultEntry entry, List<String> names) {
         return names.stream()
-                .map(own::getAttribute)
+                .map(entry::getAttribute)
                 .filter(each ->
                         each != null && each.size() > 0 && !each.getValue().isBlank())
                 .findFirst();
     }
 
-    private static Optional<String> subject(SearchResultEntry own) {
-        return first(own, SUBJECTS)
+    private static Optional<String> subject(SearchResultEntry entry) {
+        return firstAttribute(entry, SUBJECT_ATTRIBUTES)
                 .map(each -> each.getName().equalsIgnoreCase(OBJECT_GUID)
                         ? HexFormat.of().formatHex(each.getValueByteArray())
                         : each.getValue());
@@ -114,10 +118,10 @@ final class PersonReader {
      * Returns the directory's base DN as an LDAP URL without a host. Omits subtree components such as {@code ou}, so
      * that people keep their identity when the configured subtree changes.
      */
-    private String issuer(SearchResultEntry own) {
+    private String issuer(SearchResultEntry entry) {
         try {
-            DN name = base.isNullDN() ? own.getParsedDN() : base;
-            while (name.getParent() != null && !isDirectoryPart(name.getRDN())) {
+            DN name = baseDn.isNullDN() ? entry.getParsedDN() : baseDn;
+            while (name.getParent() != null && !isRootRdn(name.getRDN())) {
                 name = name.getParent();
             }
             return "ldap:///" + name.toNormalizedString();
@@ -126,7 +130,7 @@ final class PersonReader {
         }
     }
 
-    private static boolean isDirectoryPart(RDN part) {
-        return DIRECTORY_PARTS.contains(part.getAttributeNames()[0].toLowerCase(Locale.ROOT));
+    private static boolean isRootRdn(RDN part) {
+        return ROOT_RDN_TYPES.contains(part.getAttributeNames()[0].toLowerCase(Locale.ROOT));
     }
 }

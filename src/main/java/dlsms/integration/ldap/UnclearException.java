@@ -8,7 +8,7 @@ final class UnclearException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    UnclearException(String why) {
-        super(why);
+    UnclearException(String message) {
+        super(message);
     }
 }

@@ -6,7 +6,7 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
 import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyRequestControl;
-import dlsms.core.seat.value.TypedText;
+import dlsms.core.model.value.TypedText;
 import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,29 +20,29 @@ import java.util.concurrent.Semaphore;
 public final class UniversityDirectory {
 
     /** The maximum number of concurrent requests to the directory. Further requests are refused. */
-    private static final int WAITING_MAX = 64;
+    private static final int CONCURRENT_REQUESTS_MAX = 64;
 
     private final DirectorySettings settings;
-    private final WrongPasswords wrong;
+    private final WrongPasswordCounter wrongPasswords;
     private final DirectoryConnections connections;
-    private final PersonReader people;
-    private final LibraryRoles roles;
-    private final Semaphore places = new Semaphore(WAITING_MAX);
+    private final PersonReader personReader;
+    private final DirectoryRoleResolver roles;
+    private final Semaphore permits = new Semaphore(CONCURRENT_REQUESTS_MAX);
 
-    public UniversityDirectory(DirectorySettings settings, WrongPasswords wrong) {
+    public UniversityDirectory(DirectorySettings settings, WrongPasswordCounter wrongPasswords) {
         this.settings = settings;
-        this.wrong = wrong;
+        this.wrongPasswords = wrongPasswords;
         this.connections = new DirectoryConnections(settings.servers());
-        this.people = new PersonReader(settings);
-        this.roles = new LibraryRoles(settings.details());
+        this.personReader = new PersonReader(settings);
+        this.roles = new DirectoryRoleResolver(settings.mapping());
     }
 
     /**
      * The ID and password that a user typed.
      *
-     * @param isKnown whether the account has been used from the same address before
+     * @param isKnownAddress whether the account has been used from the same address before
      */
-    public record Attempt(String typed, String password, boolean isKnown) {
+    public record Attempt(String username, String password, boolean isKnownAddress) {
 
         @Override
         public String toString() {
@@ -51,128 +51,132 @@ public final class UniversityDirectory {
     }
 
     /**
-     * Checks a password. All expected failures are reported as a {@link DirectoryAnswer}; the future fails only on a
+     * Checks a password. All expected failures are reported as a {@link DirectoryResult}; the future fails only on a
      * bug.
      */
-    public CompletableFuture<DirectoryAnswer> ask(Attempt attempt) {
+    public CompletableFuture<DirectoryResult> authenticate(Attempt attempt) {
         if (attempt.password().isEmpty()) { // LDAP treats an empty password as an anonymous bind
-            return CompletableFuture.completedFuture(new DirectoryAnswer.Wrong());
+            return CompletableFuture.completedFuture(new DirectoryResult.InvalidCredentials());
         }
-        return answer(() -> switch (settings.people()) {
+        return runAsync(() -> switch (settings.lookup()) {
             case DirectorySettings.ByLogin lookup -> signIn(lookup, attempt);
             case DirectorySettings.BySearch lookup -> signIn(lookup, attempt);
         });
     }
 
     /**
-     * Looks up a person whom another service has authenticated. The answer is {@link DirectoryAnswer.Wrong} if the
-     * person is unknown, or if the directory can be queried only with the person's own password.
+     * Looks up a person whom another service has authenticated. The answer is
+     * {@link DirectoryResult.InvalidCredentials} if the person is unknown, or if the directory can be queried only with
+     * the person's own password.
      *
      * @param name the person's sign-in name
      */
-    public CompletableFuture<DirectoryAnswer> find(String name) {
-        return settings.people() instanceof DirectorySettings.BySearch lookup
-                ? answer(() -> find(lookup, name))
-                : CompletableFuture.completedFuture(new DirectoryAnswer.Wrong());
+    public CompletableFuture<DirectoryResult> find(String name) {
+        return settings.lookup() instanceof DirectorySettings.BySearch lookup
+                ? runAsync(() -> find(lookup, name))
+                : CompletableFuture.completedFuture(new DirectoryResult.InvalidCredentials());
     }
 
     /** A blocking request to the directory. */
-    private interface Question {
+    private interface DirectoryCall {
 
-        DirectoryAnswer ask() throws LDAPException, UnclearException;
+        DirectoryResult run() throws LDAPException, UnclearException;
     }
 
-    private CompletableFuture<DirectoryAnswer> answer(Question question) {
-        if (!places.tryAcquire()) {
-            return CompletableFuture.completedFuture(new DirectoryAnswer.Busy());
+    private CompletableFuture<DirectoryResult> runAsync(DirectoryCall call) {
+        if (!permits.tryAcquire()) {
+            return CompletableFuture.completedFuture(new DirectoryResult.Busy());
         }
-        var result = new CompletableFuture<DirectoryAnswer>();
+        var result = new CompletableFuture<DirectoryResult>();
         Threads.named("sign-in").start(() -> {
             try {
-                result.complete(question.ask());
+                result.complete(call.run());
             } catch (UnclearException e) {
-                result.complete(new DirectoryAnswer.Unclear(e.getMessage()));
+                result.complete(new DirectoryResult.Ambiguous(e.getMessage()));
             } catch (LDAPException e) {
-                result.complete(new DirectoryAnswer.Silent(e.getResultCode() + ": " + e.getMessage()));
+                result.complete(new DirectoryResult.Unavailable(e.getResultCode() + ": " + e.getMessage()));
             } catch (RuntimeException | Error e) {
                 result.completeExceptionally(e);
             } finally {
-                places.release();
+                permits.release();
             }
         });
         return result;
     }
 
-    private DirectoryAnswer signIn(DirectorySettings.ByLogin lookup, Attempt attempt)
+    private DirectoryResult signIn(DirectorySettings.ByLogin lookup, Attempt attempt)
             throws LDAPException, UnclearException {
-        String name = lookup.name(attempt.typed());
-        try (var person = connections.open()) {
-            Optional<DirectoryAnswer> refusal =
-                    refusal(person.connection(), name, TypedText.key(attempt.typed()), attempt);
+        String name = lookup.bindName(attempt.username());
+        try (var userSession = connections.open()) {
+            Optional<DirectoryResult> refusal =
+                    tryBind(userSession.connection(), name, TypedText.key(attempt.username()), attempt);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
-            var entries =
-                    new PersonEntries(person.connection(), settings.servers().base(), people.attributes());
-            return confirmed(person.connection(), entries.boundAs(name));
+            var entries = new PersonEntryFinder(
+                    userSession.connection(), settings.servers().baseDn(), personReader.attributes());
+            return authenticated(userSession.connection(), entries.findBoundEntry(name));
         }
     }
 
-    private DirectoryAnswer signIn(DirectorySettings.BySearch lookup, Attempt attempt)
+    private DirectoryResult signIn(DirectorySettings.BySearch lookup, Attempt attempt)
             throws LDAPException, UnclearException {
-        try (var search = connections.open()) {
-            lookup.signIn(search.connection());
-            var entries =
-                    new PersonEntries(search.connection(), settings.servers().base(), people.attributes());
-            Optional<SearchResultEntry> found = entries.matching(lookup.filter(attempt.typed()));
+        try (var searchSession = connections.open()) {
+            lookup.bind(searchSession.connection());
+            var entries = new PersonEntryFinder(
+                    searchSession.connection(), settings.servers().baseDn(), personReader.attributes());
+            Optional<SearchResultEntry> found = entries.findMatching(lookup.filter(attempt.username()));
             if (found.isEmpty()) {
-                return new DirectoryAnswer.Wrong();
+                return new DirectoryResult.InvalidCredentials();
             }
             String name = found.get().getDN();
-            try (var person = connections.open()) {
-                Optional<DirectoryAnswer> refusal = refusal(person.connection(), name, name, attempt);
-                return refusal.isPresent() ? refusal.get() : confirmed(search.connection(), found.get());
+            try (var userSession = connections.open()) {
+                Optional<DirectoryResult> refusal = tryBind(userSession.connection(), name, name, attempt);
+                return refusal.isPresent() ? refusal.get() : authenticated(searchSession.connection(), found.get());
             }
         }
     }
 
-    private DirectoryAnswer find(DirectorySettings.BySearch lookup, String name)
+    private DirectoryResult find(DirectorySettings.BySearch lookup, String name)
             throws LDAPException, UnclearException {
-        try (var search = connections.open()) {
-            lookup.signIn(search.connection());
-            var entries =
-                    new PersonEntries(search.connection(), settings.servers().base(), people.attributes());
-            Optional<SearchResultEntry> found = entries.matching(lookup.filter(name));
-            return found.isEmpty() ? new DirectoryAnswer.Wrong() : confirmed(search.connection(), found.get());
+        try (var searchSession = connections.open()) {
+            lookup.bind(searchSession.connection());
+            var entries = new PersonEntryFinder(
+                    searchSession.connection(), settings.servers().baseDn(), personReader.attributes());
+            Optional<SearchResultEntry> found = entries.findMatching(lookup.filter(name));
+            return found.isEmpty()
+                    ? new DirectoryResult.InvalidCredentials()
+                    : authenticated(searchSession.connection(), found.get());
         }
     }
 
     /** @param account the key under which wrong passwords are counted */
-    private Optional<DirectoryAnswer> refusal(LDAPConnection connection, String name, String account, Attempt attempt)
+    private Optional<DirectoryResult> tryBind(LDAPConnection connection, String name, String account, Attempt attempt)
             throws LDAPException {
-        DirectorySettings.Budget budget = settings.budget();
+        DirectorySettings.FailureLimit limit = settings.failureLimit();
         // Reserve the last attempt for addresses that the owner has used, so that strangers can't lock the owner out.
-        int max = attempt.isKnown() ? budget.passwordsMax() : Math.max(1, budget.passwordsMax() - 1);
-        Duration pause = wrong.count(account, max, budget.pause()).join();
-        if (pause.isPositive()) {
-            return Optional.of(new DirectoryAnswer.TooManyWrong(pause));
+        int max = attempt.isKnownAddress() ? limit.failuresMax() : Math.max(1, limit.failuresMax() - 1);
+        Duration retryDelay =
+                wrongPasswords.countAttempt(account, max, limit.resetAfter()).join();
+        if (retryDelay.isPositive()) {
+            return Optional.of(new DirectoryResult.TooManyFailures(retryDelay));
         }
         try {
             BindResult result = connection.bind(
                     new SimpleBindRequest(name, attempt.password(), new PasswordPolicyRequestControl()));
-            wrong.forget(account);
-            return SignInRefusal.byPolicy(result)
-                    .map(fault -> new DirectoryAnswer.Closed(fault, "it must be changed first"));
+            wrongPasswords.reset(account);
+            return BindFailures.fromPolicyControl(result)
+                    .map(fault -> new DirectoryResult.AccountUnusable(fault, "it must be changed first"));
         } catch (LDAPException e) {
-            return Optional.of(SignInRefusal.of(e.toLDAPResult()));
+            return Optional.of(BindFailures.classify(e.toLDAPResult()));
         }
     }
 
     /** @param reader a connection that may read the groups */
-    private DirectoryAnswer confirmed(LDAPConnection reader, SearchResultEntry own)
+    private DirectoryResult authenticated(LDAPConnection reader, SearchResultEntry entry)
             throws LDAPException, UnclearException {
-        return new DirectoryAnswer.Confirmed(
-                people.person(own, roles.role(reader, own)).assigned(roles.assignment(reader, own)));
+        return new DirectoryResult.Authenticated(
+                personReader.read(entry, roles.role(reader, entry)).withAssignment(roles.assignment(reader, entry)));
     }
 
     @Override

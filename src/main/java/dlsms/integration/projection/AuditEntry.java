@@ -3,7 +3,7 @@ package dlsms.integration.projection;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.core.seat.Cause;
+import dlsms.core.model.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 /**
  * One row of the audit log, as returned by a search.
  *
- * @param user the actor's user number, or 0 if the actor has no account
+ * @param actorId the actor's user number, or 0 if the actor has no account
  * @param before the record before the event, as JSON
  * @param after the record after the event, as JSON
  * @param otherSeat a move has one row per seat, and this is the other row's seat; 0 for other events
  */
 public record AuditEntry(
-        AuditQuery.LogPosition place,
-        Instant at,
-        int user,
-        String actor,
+        AuditQuery.RowPosition position,
+        Instant time,
+        int actorId,
+        String actorName,
         String event,
         Optional<String> before,
         Optional<String> after,
@@ -31,7 +31,7 @@ public record AuditEntry(
         int otherSeat) {
 
     /** The account fields that erasure removes from the audit log, with or without PostgreSQL. */
-    static final List<String> PERSONAL = List.of(
+    static final List<String> PERSONAL_FIELDS = List.of(
             "student_id",
             "name",
             "user_group",
@@ -43,14 +43,14 @@ public record AuditEntry(
             "terms_language");
 
     /** Returns the changed record's number. */
-    public Optional<Integer> record() {
-        return number(latest(), "id");
+    public Optional<Integer> recordId() {
+        return intField(latestRecord(), "id");
     }
 
     /** Returns the number of the user whose record has changed. */
-    public Optional<Integer> person() {
-        JsonObject record = latest();
-        return number(record, isAccount(record) ? "id" : "user_id");
+    public Optional<Integer> affectedUser() {
+        JsonObject record = latestRecord();
+        return intField(record, isAccount(record) ? "id" : "user_id");
     }
 
     /** Returns the seat that the event is about; for a move, the destination seat. */
@@ -58,18 +58,18 @@ public record AuditEntry(
         if (otherSeat != 0 && before.isPresent()) {
             return Optional.of(otherSeat);
         }
-        JsonObject record = latest();
-        return number(record, record.has("has_power") ? "id" : "freed_seat_id")
-                .or(() -> number(record, "offered_seat_id"))
-                .or(() -> before.flatMap(old -> number(json(old), "offered_seat_id")))
-                .or(() -> number(record, "seat_id"));
+        JsonObject record = latestRecord();
+        return intField(record, record.has("has_power") ? "id" : "freed_seat_id")
+                .or(() -> intField(record, "offered_seat_id"))
+                .or(() -> before.flatMap(old -> intField(parseJson(old), "offered_seat_id")))
+                .or(() -> intField(record, "seat_id"));
     }
 
     /** Returns the loan place that the event is about, or that the applicant had before the event. */
     public Optional<Integer> loanPlace() {
-        JsonObject record = latest();
-        return number(record, record.has("out_of_order") ? "id" : "place_id")
-                .or(() -> before.flatMap(old -> number(json(old), "place_id")))
+        JsonObject record = latestRecord();
+        return intField(record, record.has("out_of_order") ? "id" : "place_id")
+                .or(() -> before.flatMap(old -> intField(parseJson(old), "place_id")))
                 .or(() -> event.equals(Cause.ALLOCATION_CHANGED.label())
                         ? Optional.ofNullable(record.get("last_change"))
                                 .filter(JsonElement::isJsonPrimitive)
@@ -80,8 +80,8 @@ public record AuditEntry(
 
     /** Returns the allocation that the event is about. */
     public Optional<Integer> allocation() {
-        JsonObject record = latest();
-        return number(record, record.has("apply_until_at") ? "id" : "allocation_id");
+        JsonObject record = latestRecord();
+        return intField(record, record.has("apply_until_at") ? "id" : "allocation_id");
     }
 
     /** Returns the source seat of a move. */
@@ -89,33 +89,33 @@ public record AuditEntry(
         if (otherSeat == 0) {
             return Optional.empty();
         }
-        return before.isPresent() ? number(latest(), "seat_id") : Optional.of(otherSeat);
+        return before.isPresent() ? intField(latestRecord(), "seat_id") : Optional.of(otherSeat);
     }
 
     /** Returns the row without erased users' personal data, matching PostgreSQL once the erasure is projected. */
-    public AuditEntry without(Predicate<Integer> erased) {
-        boolean isAboutErased = person().filter(erased).isPresent();
-        UnaryOperator<String> cleaned = isAboutErased ? AuditEntry::impersonal : UnaryOperator.identity();
+    public AuditEntry withoutErasedUsers(Predicate<Integer> erased) {
+        boolean isAboutErased = affectedUser().filter(erased).isPresent();
+        UnaryOperator<String> scrub = isAboutErased ? AuditEntry::removePersonalFields : UnaryOperator.identity();
         return new AuditEntry(
-                place,
-                at,
-                user,
-                erased.test(user) ? "" : actor,
+                position,
+                time,
+                actorId,
+                erased.test(actorId) ? "" : actorName,
                 event,
-                before.map(cleaned),
-                after.map(cleaned),
+                before.map(scrub),
+                after.map(scrub),
                 isAboutErased ? "" : reason,
                 otherSeat);
     }
 
-    private static String impersonal(String record) {
-        JsonObject json = json(record);
-        PERSONAL.forEach(json::remove);
+    private static String removePersonalFields(String record) {
+        JsonObject json = parseJson(record);
+        PERSONAL_FIELDS.forEach(json::remove);
         return json.toString();
     }
 
-    private JsonObject latest() {
-        return after.or(() -> before).map(AuditEntry::json).orElseGet(JsonObject::new);
+    private JsonObject latestRecord() {
+        return after.or(() -> before).map(AuditEntry::parseJson).orElseGet(JsonObject::new);
     }
 
     // Recognizes an account by its "staff" field, because an erased account has no student ID.
@@ -123,36 +123,40 @@ public record AuditEntry(
         return record.has("staff");
     }
 
-    private static Optional<Integer> number(JsonObject record, String field) {
+    private static Optional<Integer> intField(JsonObject record, String field) {
         return Optional.ofNullable(record.get(field))
                 .filter(JsonElement::isJsonPrimitive)
                 .map(JsonElement::getAsInt);
     }
 
     /** Returns a string that lists the changed fields, or all fields of a new record. */
-    public String text() {
-        JsonObject old = before.map(AuditEntry::json).orElseGet(JsonObject::new);
-        JsonObject now = after.map(AuditEntry::json).orElseGet(JsonObject::new);
-        String changes = now.entrySet().stream()
+    public String describeChanges() {
+        JsonObject old = before.map(AuditEntry::parseJson).orElseGet(JsonObject::new);
+        JsonObject current = after.map(AuditEntry::parseJson).orElseGet(JsonObject::new);
+        String changes = current.entrySet().stream()
                 .filter(each -> !each.getKey().equals("id"))
                 .filter(each -> !each.getValue().equals(old.get(each.getKey())))
-                .filter(each -> before.isPresent() || !isNothing(each.getValue()))
+                .filter(each -> before.isPresent() || !isBlank(each.getValue()))
                 .map(each -> each.getKey() + ": "
-                        + (old.has(each.getKey()) ? value(old.get(each.getKey())) + " → " : "")
-                        + value(each.getValue()))
+                        + (old.has(each.getKey()) ? formatValue(old.get(each.getKey())) + " → " : "")
+                        + formatValue(each.getValue()))
                 .collect(Collectors.joining(", "));
-        return now.has("id") ? "id " + value(now.get("id")) + (changes.isEmpty() ? "" : ", " + changes) : changes;
+        return current.has("id")
+                ? "id " + formatValue(current.get("id")) + (changes.isEmpty() ? "" : ", " + changes)
+                : changes;
     }
 
-    private static JsonObject json(String text) {
+    private static JsonObject parseJson(String text) {
         return JsonParser.parseString(text).getAsJsonObject();
     }
 
-    private static boolean isNothing(JsonElement value) {
-        return value.isJsonNull() || value(value).isEmpty() || value(value).equals("false");
+    private static boolean isBlank(JsonElement value) {
+        return value.isJsonNull()
+                || formatValue(value).isEmpty()
+                || formatValue(value).equals("false");
     }
 
-    private static String value(JsonElement value) {
+    private static String formatValue(JsonElement value) {
         return value.isJsonNull() ? "nothing" : value.isJsonPrimitive() ? value.getAsString() : value.toString();
     }
 }

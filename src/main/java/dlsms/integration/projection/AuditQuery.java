@@ -20,18 +20,18 @@ public record AuditQuery(
         Optional<Integer> user,
         Optional<Integer> seat,
         List<String> words,
-        Optional<LogPosition> before,
+        Optional<RowPosition> before,
         int rowsMax) {
 
     /** A row's position: the index of its log entry, and the event's ordinal within that entry. */
-    public record LogPosition(long index, int ordinal) {
+    public record RowPosition(long index, int ordinal) {
 
         /** Parses a position from a page token. */
-        public static Optional<LogPosition> parse(String text) {
+        public static Optional<RowPosition> parse(String text) {
             String[] parts = text.split("/", 2);
             try {
                 return parts.length == 2
-                        ? Optional.of(new LogPosition(Long.parseLong(parts[0]), Integer.parseInt(parts[1])))
+                        ? Optional.of(new RowPosition(Long.parseLong(parts[0]), Integer.parseInt(parts[1])))
                         : Optional.empty();
             } catch (NumberFormatException e) {
                 return Optional.empty();

@@ -8,7 +8,7 @@ import org.jdbi.v3.core.Handle;
 /** Searches the audit log, newest rows first. Runs within the caller's transaction. */
 final class AuditSearch {
 
-    private static final String ROWS = """
+    private static final String SELECT_ROWS = """
             SELECT log_index, ordinal, at, actor_user_id, actor, event, before, after, reason,
                 CASE WHEN event = 'Moved' THEN (
                     SELECT (other.after->>'seat_id')::integer FROM projection.audit_log other
@@ -30,10 +30,10 @@ final class AuditSearch {
     private AuditSearch() {}
 
     static List<AuditEntry> find(Handle handle, AuditQuery query) {
-        AuditQuery.LogPosition before = query.before().orElseGet(() -> new AuditQuery.LogPosition(Long.MAX_VALUE, 0));
-        return handle.createQuery(ROWS)
-                .bind("from", Cells.time(query.from()))
-                .bind("until", Cells.time(query.until()))
+        AuditQuery.RowPosition before = query.before().orElseGet(() -> new AuditQuery.RowPosition(Long.MAX_VALUE, 0));
+        return handle.createQuery(SELECT_ROWS)
+                .bind("from", SqlValues.toTimestamp(query.from()))
+                .bind("until", SqlValues.toTimestamp(query.until()))
                 .bind("index", before.index())
                 .bind("ordinal", before.ordinal())
                 .bind("user", query.user().orElse(0))
@@ -44,7 +44,7 @@ final class AuditSearch {
                         query.words().stream().map(AuditSearch::containsPattern).toList())
                 .bind("rows", query.rowsMax())
                 .map((row, context) -> new AuditEntry(
-                        new AuditQuery.LogPosition(row.getLong("log_index"), row.getInt("ordinal")),
+                        new AuditQuery.RowPosition(row.getLong("log_index"), row.getInt("ordinal")),
                         row.getObject("at", OffsetDateTime.class).toInstant(),
                         row.getInt("actor_user_id"),
                         row.getString("actor"),
@@ -58,6 +58,6 @@ final class AuditSearch {
 
     /** Returns a LIKE pattern that matches the word anywhere, with its wildcard characters escaped. */
     private static String containsPattern(String word) {
-        return "%" + Cells.text(word).replaceAll("[\\\\%_]", "\\\\$0") + "%";
+        return "%" + SqlValues.sanitize(word).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 }

@@ -23,56 +23,61 @@ final class Database implements AutoCloseable {
     /** A connection that is silent for this long is considered dead. */
     static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration IDLE_MAX = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     // Session timeouts, so that a process that hangs or is cut off in a transaction cannot block others with its locks.
     // The server ends an idle session, and a session that waits for a lock gives up and retries.
-    private static final String SESSION = "SET idle_in_transaction_session_timeout = '5s'; SET lock_timeout = '5s'; "
-            + "SET timezone = 'UTC'; SET statement_timeout = ";
+    private static final String SESSION_INIT_SQL =
+            "SET idle_in_transaction_session_timeout = '5s'; SET lock_timeout = '5s'; "
+                    + "SET timezone = 'UTC'; SET statement_timeout = ";
 
-    private static final Duration STATEMENT_MAX = Duration.ofSeconds(25);
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(25);
 
     private final HikariDataSource pool;
     private final Jdbi jdbi;
-    private final Tables tables;
+    private final SchemaMigrator migrator;
     private volatile boolean migrated;
 
     Database(PostgresUrl url, String node) {
-        this(url, node, Tables.MIGRATIONS);
+        this(url, node, SchemaMigrator.MIGRATION_LOCATIONS);
     }
 
     /** @param migrations the locations of the migration scripts */
     Database(PostgresUrl url, String node, List<String> migrations) {
-        pool = pool(url, node, STATEMENT_MAX, SOCKET_TIMEOUT);
+        pool = pool(url, node, STATEMENT_TIMEOUT, SOCKET_TIMEOUT);
         jdbi = Jdbi.create(pool);
-        tables = new Tables(migrations, pool, () -> pool(url, node, Tables.MIGRATION_MAX, Tables.MIGRATION_MAX));
+        migrator = new SchemaMigrator(
+                migrations,
+                pool,
+                () -> pool(url, node, SchemaMigrator.MIGRATION_TIMEOUT, SchemaMigrator.MIGRATION_TIMEOUT));
     }
 
-    private static HikariDataSource pool(PostgresUrl url, String node, Duration statementMax, Duration silenceMax) {
+    private static HikariDataSource pool(
+            PostgresUrl url, String node, Duration statementTimeout, Duration socketTimeout) {
         var config = new HikariConfig();
         config.setPoolName("postgres");
-        config.setJdbcUrl(url.jdbc());
+        config.setJdbcUrl(url.jdbcUrl());
         url.user().ifPresent(config::setUsername);
         url.password().ifPresent(config::setPassword);
         config.setMaximumPoolSize(CONNECTIONS_MAX);
         config.setMinimumIdle(0);
-        config.setIdleTimeout(IDLE_MAX.toMillis());
+        config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
         config.setConnectionTimeout(CONNECT_TIMEOUT.plusSeconds(1).toMillis());
         config.setInitializationFailTimeout(-1); // PostgreSQL need not be reachable yet
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-        config.setConnectionInitSql(SESSION + statementMax.toMillis());
-        parameters(config, url, node);
-        config.addDataSourceProperty("socketTimeout", Long.toString(silenceMax.toSeconds()));
+        config.setConnectionInitSql(SESSION_INIT_SQL + statementTimeout.toMillis());
+        setDefaultParameters(config, url, node);
+        config.addDataSourceProperty("socketTimeout", Long.toString(socketTimeout.toSeconds()));
         return new HikariDataSource(config);
     }
 
     // Sets the default connection parameters. Parameters in the URL override them.
-    private static void parameters(HikariConfig config, PostgresUrl url, String node) {
+    private static void setDefaultParameters(HikariConfig config, PostgresUrl url, String node) {
         config.addDataSourceProperty("ApplicationName", "dlsms-" + node);
         config.addDataSourceProperty("connectTimeout", Long.toString(CONNECT_TIMEOUT.toSeconds()));
         config.addDataSourceProperty("tcpKeepAlive", "true");
         config.addDataSourceProperty("reWriteBatchedInserts", "true");
-        if (url.namesSeveralHosts()) {
+        if (url.hasMultipleHosts()) {
             config.addDataSourceProperty("targetServerType", "primary");
             config.addDataSourceProperty("hostRecheckSeconds", "2");
         }
@@ -85,20 +90,20 @@ final class Database implements AutoCloseable {
     }
 
     /** Runs {@code work} in a transaction whose reads all see the same snapshot. */
-    <R> R atOneMoment(Function<Handle, R> work) {
+    <R> R inSnapshot(Function<Handle, R> work) {
         migrate();
         return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, work::apply);
     }
 
     private synchronized void migrate() {
         if (!migrated) {
-            tables.update();
+            migrator.migrate();
             migrated = true;
         }
     }
 
     /** Resets the connections and rechecks the schema after a failure, as the server or the schema may have changed. */
-    void beginAnew() {
+    void reset() {
         migrated = false;
         pool.getHikariPoolMXBean().softEvictConnections();
     }
@@ -106,7 +111,7 @@ final class Database implements AutoCloseable {
     /** Closes the pool, aborting any work in progress. */
     @Override
     public void close() {
-        tables.close();
+        migrator.close();
         pool.close();
     }
 }

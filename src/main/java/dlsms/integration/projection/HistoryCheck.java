@@ -1,7 +1,7 @@
 package dlsms.integration.projection;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.storage.Outbox;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -17,34 +17,34 @@ import org.jdbi.v3.core.Handle;
  */
 final class HistoryCheck {
 
-    private static final int ENTRIES_AT_ONCE = 1_000;
-    private static final long BYTES_AT_ONCE = 4 << 20;
+    private static final int BATCH_ENTRIES_MAX = 1_000;
+    private static final long BATCH_BYTES_MAX = 4 << 20;
 
-    private static final String GAPS = """
+    private static final String SELECT_GAPS = """
             SELECT (after->>'from')::bigint, (after->>'to')::bigint FROM projection.audit_log
             WHERE cluster = :cluster AND event = 'Gap'""";
 
-    private static final String AUDIT = """
+    private static final String SELECT_AUDIT_ROWS = """
             SELECT log_index, ordinal, term, at, actor_user_id, event FROM projection.audit_log
             WHERE cluster = :cluster AND log_index > :after AND log_index <= :through AND event <> 'Gap'""";
 
-    private static final String NOTIFICATIONS = """
+    private static final String SELECT_NOTIFICATIONS = """
             SELECT log_index, ordinal, at, waitlist_id, user_id, seat_id, message FROM projection.notifications
             WHERE cluster = :cluster AND log_index > :after AND log_index <= :through""";
 
     private final Handle handle;
-    private final Position position;
-    private final Consumer<String> differs;
+    private final ProjectionPosition position;
+    private final Consumer<String> onDifference;
     private final List<Gap> gaps;
-    private long rows;
+    private long rowsChecked;
 
     private record Gap(long from, long to) {}
 
-    HistoryCheck(Handle handle, Position position, Consumer<String> differs) {
+    HistoryCheck(Handle handle, ProjectionPosition position, Consumer<String> onDifference) {
         this.handle = handle;
         this.position = position;
-        this.differs = differs;
-        this.gaps = handle.createQuery(GAPS)
+        this.onDifference = onDifference;
+        this.gaps = handle.createQuery(SELECT_GAPS)
                 .bind("cluster", position.cluster())
                 .map((row, context) -> new Gap(row.getLong(1), row.getLong(2)))
                 .list();
@@ -52,12 +52,12 @@ final class HistoryCheck {
 
     /** @return the number of rows checked */
     long run(Outbox outbox) {
-        long at = OldNames.namelessIndex(handle, position.cluster());
-        while (at < position.applied()) {
-            Outbox.Batch batch = outbox.after(at, ENTRIES_AT_ONCE, BYTES_AT_ONCE);
-            long through = Math.min(batch.through(), position.applied());
+        long checkedIndex = AuditAnonymizer.anonymizedIndex(handle, position.cluster());
+        while (checkedIndex < position.appliedIndex()) {
+            Outbox.Batch batch = outbox.after(checkedIndex, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
+            long through = Math.min(batch.through(), position.appliedIndex());
             if (through <= batch.after()) {
-                return rows;
+                return rowsChecked;
             }
             check(
                     batch.entries().stream()
@@ -66,9 +66,9 @@ final class HistoryCheck {
                             .toList(),
                     batch.after(),
                     through);
-            at = through;
+            checkedIndex = through;
         }
-        return rows;
+        return rowsChecked;
     }
 
     private boolean isExpected(OutboxEntry entry) {
@@ -80,11 +80,11 @@ final class HistoryCheck {
         Set<String> audit = new HashSet<>();
         Set<String> notifications = new HashSet<>();
         for (AuditRow row : AuditRow.of(entries)) {
-            audit.add(text(row));
+            audit.add(format(row));
         }
-        entries.forEach(entry -> notified(entry, notifications));
-        compare("audit_log", AUDIT, audit, after, through);
-        compare("notifications", NOTIFICATIONS, notifications, after, through);
+        entries.forEach(entry -> collectNotifications(entry, notifications));
+        compare("audit_log", SELECT_AUDIT_ROWS, audit, after, through);
+        compare("notifications", SELECT_NOTIFICATIONS, notifications, after, through);
     }
 
     private void compare(String table, String sql, Set<String> expected, long after, long through) {
@@ -96,9 +96,9 @@ final class HistoryCheck {
                 .map((row, context) -> {
                     var cells = new ArrayList<String>();
                     for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                        boolean time = row.getMetaData().getColumnName(i).equals("at");
+                        boolean isTime = row.getMetaData().getColumnName(i).equals("at");
                         cells.add(
-                                time
+                                isTime
                                         ? row.getObject(i, OffsetDateTime.class)
                                                 .toInstant()
                                                 .toString()
@@ -107,39 +107,39 @@ final class HistoryCheck {
                     return String.join("|", cells);
                 })
                 .forEach(found::add);
-        rows += found.size();
+        rowsChecked += found.size();
         for (String row : found) {
             if (!expected.remove(row)) {
-                differs.accept(table + ": not as in the outbox: " + row);
+                onDifference.accept(table + ": not as in the outbox: " + row);
             }
         }
-        expected.stream().sorted().forEach(row -> differs.accept(table + ": missing: " + row));
+        expected.stream().sorted().forEach(row -> onDifference.accept(table + ": missing: " + row));
     }
 
-    private static String text(AuditRow row) {
+    private static String format(AuditRow row) {
         return String.join(
                 "|",
                 Long.toString(row.position().index()),
                 Integer.toString(row.ordinal()),
                 Long.toString(row.position().term()),
-                Cells.moment(row.at()).toString(),
+                SqlValues.clamp(row.time()).toString(),
                 Integer.toString(row.actor().user().value()),
                 row.event().name());
     }
 
-    private static void notified(OutboxEntry entry, Set<String> into) {
+    private static void collectNotifications(OutboxEntry entry, Set<String> into) {
         int ordinal = 0;
-        for (SeatEvent event : entry.events()) {
-            if (event instanceof SeatEvent.WaiterNotified notified) {
+        for (LibraryEvent event : entry.events()) {
+            if (event instanceof LibraryEvent.WaiterNotified notified) {
                 into.add(String.join(
                         "|",
                         Long.toString(entry.position().index()),
                         Integer.toString(ordinal),
-                        Cells.moment(entry.stamp()).toString(),
+                        SqlValues.clamp(entry.stamp()).toString(),
                         notified.entry().id().toString(),
                         notified.entry().user().toString(),
                         notified.seat().toString(),
-                        Cells.text(notified.message())));
+                        SqlValues.sanitize(notified.message())));
             }
             ordinal++;
         }

@@ -1,9 +1,9 @@
 package dlsms.integration.projection;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.WaitlistEntry;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -15,7 +15,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  */
 final class HistoryWriter {
 
-    private static final String AUDIT = """
+    private static final String INSERT_AUDIT_ROW = """
             INSERT INTO projection.audit_log
                 (cluster, log_index, ordinal, term, at, actor_user_id, actor_staff, actor, event, before, after,
                  reason, number, seal)
@@ -23,24 +23,24 @@ final class HistoryWriter {
                 :before::jsonb, :after::jsonb, :reason, :number, :seal)
             ON CONFLICT (cluster, log_index, ordinal) DO NOTHING""";
 
-    private static final String NOTIFICATIONS = """
+    private static final String INSERT_NOTIFICATION = """
             INSERT INTO projection.notifications
                 (cluster, log_index, ordinal, at, waitlist_id, user_id, seat_id, message)
             VALUES (:cluster, :index, :ordinal, :at, :entry, :user, :seat, :message)
             ON CONFLICT (cluster, log_index, ordinal) DO NOTHING""";
 
     /** Removes the personal fields from the users' account records, which are recognized by their student_id. */
-    private static final String FORGET = """
+    private static final String ERASE_PERSONAL_FIELDS = """
             UPDATE projection.audit_log
             SET before = before - '{%1$s}'::text[], after = after - '{%1$s}'::text[]
             WHERE cluster = :cluster AND (after->>'id')::integer = ANY(:users)
-                AND jsonb_exists(after, 'student_id')""".formatted(String.join(",", AuditEntry.PERSONAL));
+                AND jsonb_exists(after, 'student_id')""".formatted(String.join(",", AuditEntry.PERSONAL_FIELDS));
 
-    private static final String FORGET_ACTOR =
+    private static final String ERASE_ACTOR =
             "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
 
     /** Clears staff-entered reasons, which may identify the user. A log entry's reason is repeated in all its rows. */
-    private static final String FORGET_REASONS = """
+    private static final String ERASE_REASONS = """
             UPDATE projection.audit_log SET reason = '' WHERE cluster = :cluster AND reason <> '' AND log_index IN (
                 SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND reason <> '' AND (
                     (after->>'user_id')::integer = ANY(:users)
@@ -48,21 +48,21 @@ final class HistoryWriter {
 
     private final Handle handle;
     private final int cluster;
-    private final Optional<AuditSeals> seals;
+    private final Optional<AuditSealWriter> seals;
 
     /** @param seal empty while an older release, which doesn't seal rows, may still write to the audit log */
-    HistoryWriter(Handle handle, int cluster, Optional<AuditSeal> seal) {
+    HistoryWriter(Handle handle, int cluster, Optional<AuditSealer> seal) {
         this.handle = handle;
         this.cluster = cluster;
-        this.seals = seal.map(known -> new AuditSeals(handle, cluster, known));
+        this.seals = seal.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
     }
 
     /** @return the number of audit log rows for these entries */
     int write(List<OutboxEntry> entries) {
         List<AuditRow> rows = AuditRow.of(entries);
-        audit(rows);
-        notifications(entries);
-        OldNames.droppedBefore(entries).ifPresent(before -> OldNames.advance(handle, before));
+        writeAuditRows(rows);
+        writeNotifications(entries);
+        AuditAnonymizer.latestCutoff(entries).ifPresent(before -> AuditAnonymizer.advanceCutoff(handle, before));
         erase(entries.stream()
                 .flatMap(entry -> entry.events().stream())
                 .flatMap(event -> event.changed().stream())
@@ -79,40 +79,42 @@ final class HistoryWriter {
         if (users.isEmpty()) {
             return;
         }
-        List<Long> sound = seals.map(known -> known.soundOf(users)).orElse(List.of());
-        for (String sql : List.of(FORGET_REASONS, FORGET, FORGET_ACTOR)) {
+        List<Long> intact = seals.map(sealer -> sealer.intactRowsOf(users)).orElse(List.of());
+        for (String sql : List.of(ERASE_REASONS, ERASE_PERSONAL_FIELDS, ERASE_ACTOR)) {
             handle.createUpdate(sql)
                     .bind("cluster", cluster)
                     .bindArray("users", Integer.class, users)
                     .execute();
         }
-        seals.ifPresent(known -> known.renew(sound));
+        seals.ifPresent(sealer -> sealer.reseal(intact));
     }
 
-    void audit(List<AuditRow> rows) {
+    void writeAuditRows(List<AuditRow> rows) {
         if (rows.isEmpty()) {
             return;
         }
-        seals.ifPresent(known -> known.prepare(rows));
-        try (PreparedBatch batch = handle.prepareBatch(AUDIT)) {
+        seals.ifPresent(sealer -> sealer.prepare(rows));
+        try (PreparedBatch batch = handle.prepareBatch(INSERT_AUDIT_ROW)) {
             for (AuditRow row : rows) {
-                Optional<AuditSeals.Sealed> sealed = seals.flatMap(known -> known.next(row));
-                batch.bind("number", sealed.map(AuditSeals.Sealed::number))
-                        .bind("seal", sealed.map(AuditSeals.Sealed::seal).orElse(null))
+                Optional<AuditSealWriter.NumberedSeal> sealed = seals.flatMap(sealer -> sealer.sealNext(row));
+                batch.bind("number", sealed.map(AuditSealWriter.NumberedSeal::number))
+                        .bind(
+                                "seal",
+                                sealed.map(AuditSealWriter.NumberedSeal::seal).orElse(null))
                         .bind("cluster", cluster)
                         .bind("index", row.position().index())
                         .bind("ordinal", row.ordinal())
                         .bind("term", row.position().term())
-                        .bind("at", Cells.time(row.at()))
+                        .bind("at", SqlValues.toTimestamp(row.time()))
                         .bind("user", row.actor().user().value())
-                        .bind("staff", row.actor().staff())
-                        .bind("actor", Cells.text(row.actor().name()))
-                        .bind("reason", Cells.text(row.actor().reason()))
+                        .bind("staff", row.actor().isStaff())
+                        .bind("actor", SqlValues.sanitize(row.actor().name()))
+                        .bind("reason", SqlValues.sanitize(row.actor().reason()))
                         .bind("event", row.event().name())
                         .bind("before", row.event().before())
                         .bind("after", row.event().after())
                         .add();
-                if (batch.size() == RowWriter.ROWS_AT_ONCE) {
+                if (batch.size() == RowWriter.BATCH_ROWS_MAX) {
                     batch.execute();
                 }
             }
@@ -122,16 +124,16 @@ final class HistoryWriter {
         }
     }
 
-    private void notifications(List<OutboxEntry> entries) {
-        try (PreparedBatch batch = handle.prepareBatch(NOTIFICATIONS)) {
+    private void writeNotifications(List<OutboxEntry> entries) {
+        try (PreparedBatch batch = handle.prepareBatch(INSERT_NOTIFICATION)) {
             for (OutboxEntry entry : entries) {
                 int ordinal = 0;
-                for (SeatEvent event : entry.events()) {
-                    if (event instanceof SeatEvent.WaiterNotified notified) {
+                for (LibraryEvent event : entry.events()) {
+                    if (event instanceof LibraryEvent.WaiterNotified notified) {
                         bind(batch, entry, notified.entry());
                         batch.bind("ordinal", ordinal)
                                 .bind("seat", notified.seat().value())
-                                .bind("message", Cells.text(notified.message()))
+                                .bind("message", SqlValues.sanitize(notified.message()))
                                 .add();
                     }
                     ordinal++;
@@ -146,7 +148,7 @@ final class HistoryWriter {
     private void bind(PreparedBatch batch, OutboxEntry entry, WaitlistEntry waiter) {
         batch.bind("cluster", cluster)
                 .bind("index", entry.position().index())
-                .bind("at", Cells.time(entry.stamp()))
+                .bind("at", SqlValues.toTimestamp(entry.stamp()))
                 .bind("entry", waiter.id().value())
                 .bind("user", waiter.user().value());
     }

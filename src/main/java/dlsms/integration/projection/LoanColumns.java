@@ -1,19 +1,19 @@
 package dlsms.integration.projection;
 
-import static dlsms.integration.projection.Column.flag;
-import static dlsms.integration.projection.Column.number;
-import static dlsms.integration.projection.Column.optionalTime;
-import static dlsms.integration.projection.Column.text;
-import static dlsms.integration.projection.Column.time;
+import static dlsms.integration.projection.RecordColumn.flag;
+import static dlsms.integration.projection.RecordColumn.number;
+import static dlsms.integration.projection.RecordColumn.optionalTime;
+import static dlsms.integration.projection.RecordColumn.text;
+import static dlsms.integration.projection.RecordColumn.time;
 
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +23,18 @@ import java.util.stream.Stream;
 /** Defines the columns of the loan and allocation tables. */
 final class LoanColumns {
 
-    static final List<Column<LoanPlace>> LOAN_PLACE = List.of(
+    static final List<RecordColumn<LoanPlace>> LOAN_PLACE = List.of(
             text("branch", LoanPlace::branch),
             text("area", LoanPlace::area),
             text("label", LoanPlace::label),
             text("kind", place -> place.kind().name()),
-            new Column<>("seat_id", place -> place.seat().map(SeatId::value)),
+            new RecordColumn<>("seat_id", place -> place.seat().map(SeatId::value)),
             flag("out_of_order", LoanPlace::outOfOrder));
 
     /**
      * The columns of an allocation. Entered numbers are only counted, so that staff cannot copy a colleague's entry.
      */
-    static final List<Column<Allocation>> ALLOCATION = List.of(
+    static final List<RecordColumn<Allocation>> ALLOCATION = List.of(
             text("title", each -> each.terms().title()),
             text("branch", each -> each.terms().branch()),
             number("places", each -> each.terms().places().size()),
@@ -42,19 +42,19 @@ final class LoanColumns {
             text("last_day", each -> each.terms().days().last().toString()),
             time("apply_until_at", each -> each.terms().applyUntil()),
             optionalTime("frozen_at", each -> each.draw().freeze().map(DrawProgress.Freeze::time)),
-            new Column<>("list_sha256", each -> each.draw().freeze().map(DrawProgress.Freeze::sha256)),
+            new RecordColumn<>("list_sha256", each -> each.draw().freeze().map(DrawProgress.Freeze::sha256)),
             number("entries", each -> each.draw().entries().size()),
             optionalTime("drawn_at", each -> each.draw().drawn().map(DrawProgress.Drawn::time)),
-            new Column<>("public_number", each -> each.draw().drawn().map(DrawProgress.Drawn::number)),
+            new RecordColumn<>("public_number", each -> each.draw().drawn().map(DrawProgress.Drawn::number)),
             number("rounds", each -> each.draw().rounds()),
-            new Column<>("last_change", LoanColumns::lastChange),
+            new RecordColumn<>("last_change", LoanColumns::lastChange),
             optionalTime("cancelled_at", each -> each.cancelled().map(Allocation.Cancellation::time)),
             flag("archived", Allocation::archived));
 
-    static final List<Column<Loan>> LOAN = List.of(
-            new Column<>("user_id", loan -> loan.owner().map(UserId::value)),
+    static final List<RecordColumn<Loan>> LOAN = List.of(
+            new RecordColumn<>("user_id", loan -> loan.owner().map(UserId::value)),
             number("place_id", Loan::place),
-            new Column<>("allocation_id", loan -> unlessZero(loan.allocation())),
+            new RecordColumn<>("allocation_id", loan -> nonZero(loan.allocation())),
             text("first_day", loan -> loan.term().days().first().toString()),
             text("last_day", loan -> loan.term().days().last().toString()),
             optionalTime("ended_at", loan -> loan.term().ended()),
@@ -62,25 +62,25 @@ final class LoanColumns {
             text("key_state", loan -> loan.key().state().name()),
             text("key_name", loan -> loan.key().name()),
             flag("is_code", loan -> loan.key().isCode()),
-            optionalTime("reminded_at", loan -> loan.key().reminded().stream().max(Instant::compareTo)));
+            optionalTime("reminded_at", loan -> loan.key().reminders().stream().max(Instant::compareTo)));
 
-    static final List<Column<Application>> APPLICATION = List.of(
-            new Column<>("user_id", each -> each.owner().map(UserId::value)),
+    static final List<RecordColumn<Application>> APPLICATION = List.of(
+            new RecordColumn<>("user_id", each -> each.owner().map(UserId::value)),
             number("allocation_id", Application::allocation),
-            new Column<>("ticket", each -> drawn(each).map(Ticket::code)),
-            new Column<>("wishes", each -> drawn(each).map(LoanColumns::wishes)),
-            new Column<>("weight", each -> drawn(each).map(Ticket::weight)),
+            new RecordColumn<>("ticket", each -> ticketIfDrawn(each).map(Ticket::code)),
+            new RecordColumn<>("wishes", each -> ticketIfDrawn(each).map(LoanColumns::formatPreferences)),
+            new RecordColumn<>("weight", each -> ticketIfDrawn(each).map(Ticket::weight)),
             text("status", each -> each.status().name()),
-            new Column<>("place_id", each -> unlessZero(each.award().place())),
+            new RecordColumn<>("place_id", each -> nonZero(each.award().place())),
             optionalTime("answer_by_at", each -> each.award().answerBy()),
             flag("kept", each -> each.award().kept()),
-            new Column<>(
+            new RecordColumn<>(
                     "left_because",
                     each -> each.leaving().map(leaving -> leaving.why().name())));
 
     private LoanColumns() {}
 
-    private static Optional<Integer> unlessZero(int number) {
+    private static Optional<Integer> nonZero(int number) {
         return Optional.of(number).filter(known -> known != 0);
     }
 
@@ -92,14 +92,14 @@ final class LoanColumns {
      * Returns the ticket only after the draw. Staff read the audit log, and must not learn a ticket's owner while they
      * could still cancel the draw.
      */
-    private static Optional<Ticket> drawn(Application application) {
+    private static Optional<Ticket> ticketIfDrawn(Application application) {
         boolean isDrawn = application.status() != Application.Status.APPLIED
                 && application.status() != Application.Status.LISTED
                 && application.leaving().filter(left -> left.afterRound() == 0).isEmpty();
         return isDrawn ? Optional.of(application.ticket()) : Optional.empty();
     }
 
-    private static String wishes(Ticket ticket) {
+    private static String formatPreferences(Ticket ticket) {
         return Stream.concat(
                         ticket.wishes().stream().map(String::valueOf),
                         ticket.anyOther() ? Stream.of("any") : Stream.empty())

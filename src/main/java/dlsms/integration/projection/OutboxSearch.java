@@ -1,22 +1,22 @@
 package dlsms.integration.projection;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DailyDrawRecord;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.Offer;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public final class OutboxSearch {
 
     /** The chunk size for disk reads. A single import entry has hundreds of events. */
-    private static final long PIECE_BYTES = 128 << 10;
+    private static final long CHUNK_BYTES = 128 << 10;
 
     private final Outbox outbox;
 
@@ -39,9 +39,9 @@ public final class OutboxSearch {
     }
 
     /** Returns the time of the oldest retained event, or empty if no event has been deleted yet. */
-    public Optional<Instant> keptSince() {
+    public Optional<Instant> oldestRetainedTime() {
         long dropped = outbox.completeAfter();
-        return dropped == 0 ? Optional.empty() : first(dropped).map(OutboxEntry::stamp);
+        return dropped == 0 ? Optional.empty() : firstEntryAfter(dropped).map(OutboxEntry::stamp);
     }
 
     /**
@@ -53,32 +53,34 @@ public final class OutboxSearch {
     public List<AuditEntry> find(AuditQuery query, long applied, Predicate<Integer> erased) {
         long dropped = outbox.completeAfter();
         long newest = Math.min(
-                applied, query.before().map(AuditQuery.LogPosition::index).orElse(applied));
-        return newestFirst(dropped, lastBefore(query.until(), dropped, newest))
+                applied, query.before().map(AuditQuery.RowPosition::index).orElse(applied));
+        return newestFirst(dropped, lastIndexBefore(query.until(), dropped, newest))
                 .takeWhile(entry -> !entry.stamp().isBefore(query.from()))
-                .flatMap(entry -> matches(entry, query, erased).reversed().stream())
+                .flatMap(entry -> matchingRows(entry, query, erased).reversed().stream())
                 .limit(query.rowsMax())
                 .toList();
     }
 
     /** Returns the audit rows about a user, from the newest {@code entriesMax} log entries. */
-    public PersonalAudit.Rows of(UserId user, long applied, int entriesMax, int rowsMax) {
+    public PersonalAuditRow.Rows findByUser(UserId user, long applied, int entriesMax, int rowsMax) {
         long dropped = outbox.completeAfter();
         long oldest = Math.max(dropped, applied - entriesMax);
-        List<PersonalAudit> found = newestFirst(oldest, applied)
-                .flatMap(entry -> PersonalAudit.of(entry, user).reversed().stream())
+        List<PersonalAuditRow> found = newestFirst(oldest, applied)
+                .flatMap(entry -> PersonalAuditRow.of(entry, user).reversed().stream())
                 .limit(rowsMax + 1L)
                 .toList();
-        return PersonalAudit.Rows.of(found, rowsMax, oldest == dropped);
+        return PersonalAuditRow.Rows.of(found, rowsMax, oldest == dropped);
     }
 
     /** Finds the last index before a time by binary search, which works because time stamps increase with the index. */
-    private long lastBefore(Instant time, long oldest, long newest) {
+    private long lastIndexBefore(Instant time, long oldest, long newest) {
         long low = oldest;
         long high = newest;
         while (low < high) {
             long middle = low + (high - low) / 2;
-            if (first(middle).filter(next -> next.stamp().isBefore(time)).isPresent()) {
+            if (firstEntryAfter(middle)
+                    .filter(next -> next.stamp().isBefore(time))
+                    .isPresent()) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -87,7 +89,7 @@ public final class OutboxSearch {
         return high;
     }
 
-    private Optional<OutboxEntry> first(long after) {
+    private Optional<OutboxEntry> firstEntryAfter(long after) {
         return outbox.after(after, 1, Long.MAX_VALUE).entries().stream().findFirst();
     }
 
@@ -97,14 +99,14 @@ public final class OutboxSearch {
             return Stream.empty();
         }
         return Stream.iterate(
-                        outbox.backwardsFrom(last, PIECE_BYTES),
-                        piece -> !piece.isEmpty(),
-                        piece -> outbox.backwardsFrom(piece.getLast().position().index() - 1, PIECE_BYTES))
+                        outbox.backwardsFrom(last, CHUNK_BYTES),
+                        chunk -> !chunk.isEmpty(),
+                        chunk -> outbox.backwardsFrom(chunk.getLast().position().index() - 1, CHUNK_BYTES))
                 .flatMap(List::stream)
                 .takeWhile(entry -> entry.position().index() > after);
     }
 
-    private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {
+    private static List<AuditEntry> matchingRows(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {
         // The reason may identify an erased user, and it applies to all events of the entry.
         boolean isAboutErased =
                 entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased);
@@ -114,13 +116,13 @@ public final class OutboxSearch {
                 .map(place -> Math.min(place.ordinal(), entry.events().size()))
                 .orElse(entry.events().size());
         return IntStream.range(0, end)
-                .filter(ordinal -> isWanted(entry, entry.events().get(ordinal), query))
-                .mapToObj(ordinal -> row(entry, ordinal, reason).without(erased))
-                .filter(row -> hasAll(row, query.words()))
+                .filter(ordinal -> matchesFilters(entry, entry.events().get(ordinal), query))
+                .mapToObj(ordinal -> toAuditEntry(entry, ordinal, reason).withoutErasedUsers(erased))
+                .filter(row -> containsAllWords(row, query.words()))
                 .toList();
     }
 
-    private static boolean isWanted(OutboxEntry entry, SeatEvent event, AuditQuery query) {
+    private static boolean matchesFilters(OutboxEntry entry, LibraryEvent event, AuditQuery query) {
         int actor = entry.actor().user().value();
         return entry.stamp().isBefore(query.until())
                 && query.user()
@@ -131,20 +133,20 @@ public final class OutboxSearch {
                         .orElse(true);
     }
 
-    static Stream<Integer> users(SeatEvent event) {
+    static Stream<Integer> users(LibraryEvent event) {
         return event.changed().stream().flatMap(changed -> switch (changed.record()) {
             case User user -> Stream.of(user.number());
             case Reservation reservation -> Stream.of(reservation.user().value());
             case WaitlistEntry entry -> Stream.of(entry.user().value());
             case LoanRecord lending -> lending.owner().stream().map(UserId::value);
             case DrawEntry entry -> Stream.of(entry.user().value());
-            case Seat _, DrawResult _, OwnTexts _ -> Stream.empty();
+            case Seat _, DrawResult _, CustomTexts _ -> Stream.empty();
             case PlaceRecord place -> Stream.empty();
         });
     }
 
-    private static Stream<SeatId> seats(SeatEvent event) {
-        if (event instanceof SeatEvent.WaiterNotified notified) {
+    private static Stream<SeatId> seats(LibraryEvent event) {
+        if (event instanceof LibraryEvent.WaiterNotified notified) {
             return Stream.of(notified.seat());
         }
         return event.changed().stream()
@@ -155,16 +157,16 @@ public final class OutboxSearch {
                     case WaitlistEntry entry ->
                         Stream.concat(entry.seat().stream(), entry.offer().map(Offer::seat).stream());
                     case LoanPlace place -> place.seat().stream();
-                    case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> Stream.empty();
+                    case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> Stream.empty();
                     case User user -> Stream.empty();
                     case PlaceRecord place -> Stream.empty();
                 });
     }
 
-    private static AuditEntry row(OutboxEntry entry, int ordinal, String reason) {
-        EventText text = EventText.of(entry.events().get(ordinal));
+    private static AuditEntry toAuditEntry(OutboxEntry entry, int ordinal, String reason) {
+        AuditEvent text = AuditEvent.of(entry.events().get(ordinal));
         return new AuditEntry(
-                new AuditQuery.LogPosition(entry.position().index(), ordinal),
+                new AuditQuery.RowPosition(entry.position().index(), ordinal),
                 entry.stamp(),
                 entry.actor().user().value(),
                 entry.actor().name(),
@@ -176,7 +178,7 @@ public final class OutboxSearch {
     }
 
     /** A move consists of two consecutive events: the old reservation ends, and the new reservation is added. */
-    private static int otherSeat(List<SeatEvent> events, int ordinal) {
+    private static int otherSeat(List<LibraryEvent> events, int ordinal) {
         return events.get(ordinal)
                 .changed()
                 .filter(changed -> changed.cause() == Cause.MOVED)
@@ -187,10 +189,10 @@ public final class OutboxSearch {
                 .orElse(0);
     }
 
-    private static boolean hasAll(AuditEntry row, List<String> words) {
+    private static boolean containsAllWords(AuditEntry row, List<String> words) {
         String text = String.join(
                         " ",
-                        row.actor(),
+                        row.actorName(),
                         row.event(),
                         row.before().orElse(""),
                         row.after().orElse(""),

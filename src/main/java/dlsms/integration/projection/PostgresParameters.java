@@ -12,7 +12,7 @@ import org.postgresql.PGProperty;
  */
 final class PostgresParameters {
 
-    private static final Map<String, String> NAMES = Map.of(
+    private static final Map<String, String> JDBC_NAMES = Map.of(
             "application_name", "ApplicationName",
             "fallback_application_name", "ApplicationName",
             "channel_binding", "channelBinding",
@@ -25,13 +25,13 @@ final class PostgresParameters {
     private PostgresParameters() {}
 
     /** Returns {@code name=value} for the JDBC driver. Names that need no translation are passed through. */
-    static String ofDriver(String name, String value) {
+    static String toJdbcParameter(String name, String value) {
         return switch (name) {
             case "keepalives" -> "tcpKeepAlive=" + !value.equals("0");
             case "load_balance_hosts" -> "loadBalanceHosts=" + value.equals("random");
             // The projector writes, so it needs the primary whatever the URL says.
             case "target_session_attrs" -> "targetServerType=primary";
-            default -> NAMES.getOrDefault(name, name) + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+            default -> JDBC_NAMES.getOrDefault(name, name) + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
         };
     }
 

@@ -14,14 +14,14 @@ import org.postgresql.Driver;
 /**
  * The connection settings for PostgreSQL. {@link #toString} never includes a password.
  *
- * @param jdbc a URL that begins with {@code jdbc:postgresql:}
+ * @param jdbcUrl a URL that begins with {@code jdbc:postgresql:}
  * @param user if empty, the user in the URL or else the process's user
  * @param password if empty, the password in the URL, if any
  */
-public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> password) {
+public record PostgresUrl(String jdbcUrl, Optional<String> user, Optional<String> password) {
 
-    private static final String JDBC = "jdbc:postgresql:";
-    private static final Pattern URI =
+    private static final String JDBC_PREFIX = "jdbc:postgresql:";
+    private static final Pattern LIBPQ_URI =
             Pattern.compile("postgres(?:ql)?://(?:([^@/?]*)@)?([^/?@]*)(?:/([^?]*))?(?:\\?(.*))?", Pattern.DOTALL);
 
     /**
@@ -32,8 +32,8 @@ public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> p
      */
     public static PostgresUrl parse(String text) {
         PostgresUrl url =
-                text.startsWith(JDBC) ? new PostgresUrl(text, Optional.empty(), Optional.empty()) : ofUri(text);
-        Properties parsed = Driver.parseURL(url.jdbc, new Properties());
+                text.startsWith(JDBC_PREFIX) ? new PostgresUrl(text, Optional.empty(), Optional.empty()) : ofUri(text);
+        Properties parsed = Driver.parseURL(url.jdbcUrl, new Properties());
         if (parsed == null) {
             throw new IllegalArgumentException("hosts, ports, database or parameters can't be read");
         }
@@ -45,30 +45,31 @@ public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> p
     }
 
     private static PostgresUrl ofUri(String text) {
-        Matcher matcher = URI.matcher(text);
+        Matcher matcher = LIBPQ_URI.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "postgresql://user:password@host:port/database or " + JDBC + "//host:port/database expected");
+            throw new IllegalArgumentException("postgresql://user:password@host:port/database or " + JDBC_PREFIX
+                    + "//host:port/database expected");
         }
-        String[] who = group(matcher, 1).split(":", 2);
+        String[] credentials = group(matcher, 1).split(":", 2);
         String hosts = group(matcher, 2).isEmpty() ? "localhost" : group(matcher, 2);
-        String database = URLEncoder.encode(decoded(group(matcher, 3)), StandardCharsets.UTF_8);
+        String database = URLEncoder.encode(urlDecode(group(matcher, 3)), StandardCharsets.UTF_8);
         return new PostgresUrl(
-                JDBC + "//" + hosts + "/" + database + parameters(group(matcher, 4)),
-                Optional.of(decoded(who[0])).filter(user -> !user.isEmpty()),
-                Optional.of(who.length > 1 ? decoded(who[1]) : "").filter(password -> !password.isEmpty()));
+                JDBC_PREFIX + "//" + hosts + "/" + database + translateParameters(group(matcher, 4)),
+                Optional.of(urlDecode(credentials[0])).filter(user -> !user.isEmpty()),
+                Optional.of(credentials.length > 1 ? urlDecode(credentials[1]) : "")
+                        .filter(password -> !password.isEmpty()));
     }
 
     private static String group(Matcher matcher, int number) {
         return Optional.ofNullable(matcher.group(number)).orElse("");
     }
 
-    private static String parameters(String query) {
+    private static String translateParameters(String query) {
         List<String> parameters = new ArrayList<>();
         for (String parameter : query.split("&")) {
             String[] parts = parameter.split("=", 2);
             if (parts.length == 2) {
-                parameters.add(PostgresParameters.ofDriver(parts[0], decoded(parts[1])));
+                parameters.add(PostgresParameters.toJdbcParameter(parts[0], urlDecode(parts[1])));
             } else if (!parameter.isEmpty()) {
                 throw new IllegalArgumentException("a parameter after the question mark has no value");
             }
@@ -76,7 +77,7 @@ public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> p
         return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
     }
 
-    private static String decoded(String text) {
+    private static String urlDecode(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
@@ -85,18 +86,20 @@ public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> p
     }
 
     public PostgresUrl withPassword(String other) {
-        return new PostgresUrl(jdbc, user, Optional.of(other));
+        return new PostgresUrl(jdbcUrl, user, Optional.of(other));
     }
 
     /** Returns whether the URL lists several hosts, in which case the driver must find the primary. */
-    boolean namesSeveralHosts() {
-        return Driver.parseURL(jdbc, new Properties()).getProperty("PGHOST", "").contains(",");
+    boolean hasMultipleHosts() {
+        return Driver.parseURL(jdbcUrl, new Properties())
+                .getProperty("PGHOST", "")
+                .contains(",");
     }
 
     /** Returns the URL without its parameters, which may contain a password. */
     @Override
     public String toString() {
-        int question = jdbc.indexOf('?');
-        return question < 0 ? jdbc : jdbc.substring(0, question);
+        int queryStart = jdbcUrl.indexOf('?');
+        return queryStart < 0 ? jdbcUrl : jdbcUrl.substring(0, queryStart);
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.integration.projection;
 
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,10 +15,10 @@ import java.util.function.Consumer;
  */
 public final class Projection implements AutoCloseable {
 
-    private final Source source;
+    private final ProjectionSource source;
     private final PostgresUrl url;
     private final Database database;
-    private final Figures figures = new Figures();
+    private final ProjectionCounters statistics = new ProjectionCounters();
     private final Projector projector;
 
     /**
@@ -28,11 +28,14 @@ public final class Projection implements AutoCloseable {
      *     index of each one's last change
      */
     public Projection(
-            PostgresUrl url, Source source, ProjectionLimits limits, Consumer<SortedMap<String, Long>> afterCommit) {
+            PostgresUrl url,
+            ProjectionSource source,
+            ProjectionLimits limits,
+            Consumer<SortedMap<String, Long>> afterCommit) {
         this.source = source;
         this.url = url;
         this.database = new Database(url, source.node());
-        this.projector = new Projector(new Tools(source, database, limits, figures, afterCommit));
+        this.projector = new Projector(new ProjectorContext(source, database, limits, statistics, afterCommit));
     }
 
     public void start() {
@@ -50,40 +53,40 @@ public final class Projection implements AutoCloseable {
      * @param clock used to measure the lag
      */
     public ProjectionStatus status(InstantSource clock) {
-        Projector.Situation standing = projector.standing();
-        Optional<Long> index = standing.position().map(Position::applied);
-        long lag =
-                index.map(at -> Math.max(0, source.applied().getAsLong() - at)).orElse(0L);
-        Duration waited = index.isPresent() && lag == 0 ? Duration.ZERO : waited(standing, clock.instant());
+        Projector.StatusSnapshot status = projector.status();
+        Optional<Long> index = status.position().map(ProjectionPosition::appliedIndex);
+        long lag = index.map(at -> Math.max(0, source.appliedIndex().getAsLong() - at))
+                .orElse(0L);
+        Duration lagTime = index.isPresent() && lag == 0 ? Duration.ZERO : lagTime(status, clock.instant());
         return new ProjectionStatus(
-                standing.state(),
+                status.state(),
                 url.toString(),
                 index,
                 lag,
-                waited,
-                standing.position().map(Position::epoch).orElse(0L),
-                figures.rowsRebuilt.get(),
-                standing.problem());
+                lagTime,
+                status.position().map(ProjectionPosition::epoch).orElse(0L),
+                statistics.rowsRebuilt.get(),
+                status.problem());
     }
 
     // Returns the lag. If the oldest pending entry is unknown, the time since the first failure is a lower bound.
-    private static Duration waited(Projector.Situation standing, Instant now) {
-        Optional<Instant> since = standing.waitsSince();
-        if (since.isEmpty() && standing.state() == ProjectionState.AWAY) {
-            return standing.failingSince()
+    private static Duration lagTime(Projector.StatusSnapshot status, Instant now) {
+        Optional<Instant> since = status.oldestPendingTime();
+        if (since.isEmpty() && status.state() == ProjectionState.AWAY) {
+            return status.failingSinceNanos()
                     .map(nanos -> Duration.ofNanos(System.nanoTime() - nanos))
                     .orElse(Duration.ZERO);
         }
-        if (since.isEmpty() && standing.state() != ProjectionState.PROJECTING) {
-            since = standing.position().flatMap(Position::appliedAt);
+        if (since.isEmpty() && status.state() != ProjectionState.PROJECTING) {
+            since = status.position().flatMap(ProjectionPosition::appliedAt);
         }
         return since.map(from -> Duration.between(from, now))
                 .filter(length -> !length.isNegative())
                 .orElse(Duration.ZERO);
     }
 
-    public ProjectionFigures figures() {
-        return figures.now();
+    public ProjectionStatistics statistics() {
+        return statistics.snapshot();
     }
 
     /**
@@ -92,18 +95,18 @@ public final class Projection implements AutoCloseable {
      * @param adopt true to rebuild even if the database has another cluster's rows or an impossible position
      */
     public void rebuild(boolean adopt) {
-        String cluster = source.cluster().get().orElseThrow(() -> new IllegalStateException("no cluster yet"));
+        String cluster = source.clusterId().get().orElseThrow(() -> new IllegalStateException("no cluster yet"));
         database.inTransaction(handle -> {
-            Position position = Positions.read(handle).orElseGet(() -> {
-                Positions.begin(handle, cluster);
-                return Positions.read(handle).orElseThrow();
+            ProjectionPosition position = PositionTable.read(handle).orElseGet(() -> {
+                PositionTable.initialize(handle, cluster);
+                return PositionTable.read(handle).orElseThrow();
             });
-            boolean ours = position.clusterId().equals(cluster);
-            long applied = source.applied().getAsLong();
-            if (ours && (!adopt || Math.max(position.applied(), position.audited()) <= applied)) {
-                Positions.wantRebuild(handle);
+            boolean isOwnCluster = position.clusterId().equals(cluster);
+            long applied = source.appliedIndex().getAsLong();
+            if (isOwnCluster && (!adopt || Math.max(position.appliedIndex(), position.auditedIndex()) <= applied)) {
+                PositionTable.requestRebuild(handle);
             } else if (adopt) {
-                Positions.adopt(handle, cluster, applied);
+                PositionTable.adopt(handle, cluster, applied);
             } else {
                 throw new IllegalArgumentException(
                         "the database holds the rows of cluster " + position.clusterId() + ": --adopt gives them up");
@@ -116,32 +119,32 @@ public final class Projection implements AutoCloseable {
     /**
      * Compares PostgreSQL with this node's state, row by row, without pausing either. Takes seconds per million rows.
      *
-     * @param patience how long to wait for both to reach the same log index
+     * @param timeout how long to wait for both to reach the same log index
      * @param wholeHistory true to check the seals of the whole audit log, false for its newest rows only
      * @throws IllegalStateException if no comparison is possible; the message says why
      */
-    public VerificationReport verify(Duration patience, boolean wholeHistory) {
-        return new Verification(source, database, patience, wholeHistory).run();
+    public VerificationReport verify(Duration timeout, boolean wholeHistory) {
+        return new Verification(source, database, timeout, wholeHistory).run();
     }
 
     /** Compares PostgreSQL with this node's state, checking the seals of only the newest audit log rows. */
-    public VerificationReport verify(Duration patience) {
-        return verify(patience, false);
+    public VerificationReport verify(Duration timeout) {
+        return verify(timeout, false);
     }
 
     /** Searches the audit log. */
-    public List<AuditEntry> audit(AuditQuery query) {
+    public List<AuditEntry> searchAudit(AuditQuery query) {
         return database.inTransaction(handle -> AuditSearch.find(handle, query));
     }
 
     /** Returns the newest audit log rows about one user. Scans the whole log. */
-    public PersonalAudit.Rows auditOf(UserId user, int rowsMax) {
-        return database.inTransaction(handle -> PersonalAudit.find(handle, user, rowsMax));
+    public PersonalAuditRow.Rows auditOfUser(UserId user, int rowsMax) {
+        return database.inTransaction(handle -> PersonalAuditRow.find(handle, user, rowsMax));
     }
 
     /** Describes an error in one line that contains no row data. */
     public static String describe(Throwable error) {
-        return SqlTrouble.of(error).map(SqlTrouble::toString).orElseGet(error::toString);
+        return SqlError.of(error).map(SqlError::toString).orElseGet(error::toString);
     }
 
     @Override

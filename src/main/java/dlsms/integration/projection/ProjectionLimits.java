@@ -8,12 +8,12 @@ import java.time.Duration;
  * @param entriesMax the maximum number of log entries per transaction
  * @param bytesMax the maximum size of those entries in the outbox
  * @param rowsMax the maximum number of rows that a rebuild writes, or a cleanup deletes, per transaction
- * @param pace the delay between transactions when less than a full batch is pending
- * @param poll how often the position is reread while idle
+ * @param batchDelay the delay between transactions when less than a full batch is pending
+ * @param pollInterval how often the position is reread while idle
  * @param backoffMax the longest delay after failures
  */
 public record ProjectionLimits(
-        int entriesMax, long bytesMax, int rowsMax, Duration pace, Duration poll, Duration backoffMax) {
+        int entriesMax, long bytesMax, int rowsMax, Duration batchDelay, Duration pollInterval, Duration backoffMax) {
 
     /** The limits used in production. */
     public static final ProjectionLimits DEFAULT = new ProjectionLimits(

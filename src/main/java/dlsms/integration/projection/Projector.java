@@ -25,65 +25,65 @@ final class Projector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Projector.class);
 
     private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
-    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** After this many transactions, some rows from old epochs are deleted, even if more entries are pending. */
-    private static final int BATCHES_PER_SWEEP = 16;
+    private static final int BATCHES_PER_CLEANUP = 16;
 
-    private final Tools tools;
+    private final ProjectorContext context;
     private final Thread thread;
     private final Semaphore wake = new Semaphore(0);
     private final CountDownLatch closing = new CountDownLatch(1);
 
     // This field and the non-volatile ones below are confined to the projector's thread.
-    private Optional<Position> known = Optional.empty();
-    private long knownSince;
-    private long movedSince;
-    private Optional<Stop> stop = Optional.empty();
-    private Optional<Long> failingSince = Optional.empty();
-    private boolean swept;
+    private Optional<ProjectionPosition> cachedPosition = Optional.empty();
+    private long cachedAtNanos;
+    private long lastCommitNanos;
+    private Optional<OverlapStop> stop = Optional.empty();
+    private Optional<Long> failingSinceNanos = Optional.empty();
+    private boolean isCleanupDone;
     private int batches;
     private Duration backoff = BACKOFF_MIN;
-    private long lastLoggedNanos = System.nanoTime() - REPEAT_NANOS;
+    private long lastLoggedNanos = System.nanoTime() - LOG_INTERVAL_NANOS;
 
-    private volatile Situation standing =
-            new Situation(ProjectionState.STANDBY, Optional.empty(), Optional.empty(), Optional.empty(), "");
+    private volatile StatusSnapshot status =
+            new StatusSnapshot(ProjectionState.STANDBY, Optional.empty(), Optional.empty(), Optional.empty(), "");
 
     /**
      * A snapshot of the projector's status, for other threads.
      *
      * @param position the position last read or written; empty if this node is not the leader
-     * @param waitsSince the time stamp of the oldest known pending entry
-     * @param failingSince the time of the first failure after the last success, by {@link System#nanoTime}
+     * @param oldestPendingTime the time stamp of the oldest known pending entry
+     * @param failingSinceNanos the time of the first failure after the last success, by {@link System#nanoTime}
      * @param problem the current error; empty if there is none
      */
-    record Situation(
+    record StatusSnapshot(
             ProjectionState state,
-            Optional<Position> position,
-            Optional<Instant> waitsSince,
-            Optional<Long> failingSince,
+            Optional<ProjectionPosition> position,
+            Optional<Instant> oldestPendingTime,
+            Optional<Long> failingSinceNanos,
             String problem) {}
 
     /**
      * Records that PostgreSQL rejected overlapping reservations for a seat. Only a rebuild can resume the projection.
      *
      * @param epoch the epoch that readers see
-     * @param building the epoch that a rebuild was writing; a new rebuild request removes it from the position
+     * @param rebuildEpoch the epoch that a rebuild was writing; a new rebuild request removes it from the position
      */
-    private record Stop(long epoch, Optional<Long> building, String problem) {
+    private record OverlapStop(long epoch, Optional<Long> rebuildEpoch, String problem) {
 
         /** Returns whether the projector must stay stopped, because no rebuild has been requested since. */
-        boolean holds(Position position) {
+        boolean stillApplies(ProjectionPosition position) {
             return position.epoch() == epoch
-                    && (building.isEmpty()
-                            ? !position.rebuildWanted()
-                            : position.rebuilding().equals(building));
+                    && (rebuildEpoch.isEmpty()
+                            ? !position.isRebuildRequested()
+                            : position.rebuildEpoch().equals(rebuildEpoch));
         }
     }
 
-    Projector(Tools tools) {
-        this.tools = tools;
+    Projector(ProjectorContext context) {
+        this.context = context;
         this.thread = Threads.named("projector").unstarted(this::run);
     }
 
@@ -99,8 +99,8 @@ final class Projector implements AutoCloseable {
     }
 
     /** Returns the latest status. Thread-safe. */
-    Situation standing() {
-        return standing;
+    StatusSnapshot status() {
+        return status;
     }
 
     private void run() {
@@ -116,216 +116,224 @@ final class Projector implements AutoCloseable {
     private void attempt() throws InterruptedException {
         try {
             if (!runOnce() && !isClosing()) {
-                wake.tryAcquire(tools.limits().poll().toMillis(), TimeUnit.MILLISECONDS);
+                wake.tryAcquire(context.limits().pollInterval().toMillis(), TimeUnit.MILLISECONDS);
             }
             wake.drainPermits();
         } catch (Superseded e) {
             LOG.info("event=projection-superseded why=\"{}\"", e.getMessage());
-            known = Optional.empty();
+            cachedPosition = Optional.empty();
             sleep(BACKOFF_MIN);
         } catch (RuntimeException | Error e) {
             if (!isClosing()) {
-                failed(e);
+                onFailure(e);
                 sleep(backoff);
-                backoff = min(backoff.multipliedBy(2), tools.limits().backoffMax());
+                backoff = min(backoff.multipliedBy(2), context.limits().backoffMax());
             }
         }
     }
 
     /** @return whether more work may be available immediately */
     private boolean runOnce() throws InterruptedException {
-        Optional<String> cluster = tools.source().cluster().get();
-        if (cluster.isEmpty() || !tools.source().leads().getAsBoolean()) {
-            known = Optional.empty();
-            failingSince = Optional.empty();
+        Optional<String> cluster = context.source().clusterId().get();
+        if (cluster.isEmpty() || !context.source().isLeader().getAsBoolean()) {
+            cachedPosition = Optional.empty();
+            failingSinceNanos = Optional.empty();
             setState(ProjectionState.STANDBY, "");
             return false;
         }
-        Position position = position(cluster.get());
+        ProjectionPosition position = position(cluster.get());
         backoff = BACKOFF_MIN;
-        failingSince = Optional.empty();
+        failingSinceNanos = Optional.empty();
         if (!position.clusterId().equals(cluster.get())) {
             refuse(position, cluster.get());
             return false;
         }
-        stop = stop.filter(found -> found.holds(position));
+        stop = stop.filter(found -> found.stillApplies(position));
         if (stop.isPresent()) {
             setState(ProjectionState.STOPPED, stop.get().problem());
             return false;
         }
-        if (tools.source().applied().getAsLong() < Math.max(position.applied(), position.audited())) {
+        if (context.source().appliedIndex().getAsLong() < Math.max(position.appliedIndex(), position.auditedIndex())) {
             setState(ProjectionState.WAITING, "");
             return false;
         }
-        return position.rebuildWanted() ? rebuild(position) : project(position);
+        return position.isRebuildRequested() ? rebuild(position) : project(position);
     }
 
-    private Position position(String clusterId) {
-        if (known.isEmpty()
-                || System.nanoTime() - knownSince > tools.limits().poll().toNanos()) {
-            rememberPosition(tools.database().inTransaction(handle -> {
-                Optional<Position> found = Positions.read(handle);
+    private ProjectionPosition position(String clusterId) {
+        if (cachedPosition.isEmpty()
+                || System.nanoTime() - cachedAtNanos
+                        > context.limits().pollInterval().toNanos()) {
+            cachePosition(context.database().inTransaction(handle -> {
+                Optional<ProjectionPosition> found = PositionTable.read(handle);
                 if (found.isEmpty()) {
-                    Positions.begin(handle, clusterId);
+                    PositionTable.initialize(handle, clusterId);
                 }
-                return found.or(() -> Positions.read(handle)).orElseThrow();
+                return found.or(() -> PositionTable.read(handle)).orElseThrow();
             }));
         }
-        return known.orElseThrow();
+        return cachedPosition.orElseThrow();
     }
 
-    private void rememberPosition(Position position) {
-        swept = swept && known.filter(old -> old.epoch() == position.epoch()).isPresent();
-        known = Optional.of(position);
-        knownSince = System.nanoTime();
+    private void cachePosition(ProjectionPosition position) {
+        isCleanupDone = isCleanupDone
+                && cachedPosition.filter(old -> old.epoch() == position.epoch()).isPresent();
+        cachedPosition = Optional.of(position);
+        cachedAtNanos = System.nanoTime();
     }
 
-    private void refuse(Position position, String ours) {
-        String problem = "the database holds the rows of cluster " + position.clusterId() + ", this is cluster " + ours;
-        if (standing.state() != ProjectionState.REFUSED || isTimeToRepeat()) {
+    private void refuse(ProjectionPosition position, String ownClusterId) {
+        String problem =
+                "the database holds the rows of cluster " + position.clusterId() + ", this is cluster " + ownClusterId;
+        if (status.state() != ProjectionState.REFUSED || isLogDue()) {
             lastLoggedNanos = System.nanoTime();
             LOG.error("event=projection-refused {}: see bin/dlsms projection rebuild --adopt", problem);
         }
         setState(ProjectionState.REFUSED, problem);
     }
 
-    private boolean rebuild(Position position) {
+    private boolean rebuild(ProjectionPosition position) {
         setState(ProjectionState.REBUILDING, "");
-        known = Optional.empty();
-        var rebuild = new Rebuild(tools, position);
+        cachedPosition = Optional.empty();
+        var rebuild = new Rebuild(context, position);
         try {
             rebuild.run();
         } catch (RuntimeException e) {
-            stopAtOverlap(e, position, rebuild::overlap);
+            stopIfOverlap(e, position, rebuild::overlapDiagnosis);
             throw e;
         }
         return true;
     }
 
-    private boolean project(Position position) throws InterruptedException {
-        var limits = tools.limits();
-        long applied = tools.source().applied().getAsLong();
-        Outbox.Batch batch = tools.source().outbox().after(position.applied(), limits.entriesMax(), limits.bytesMax());
-        if (batch.through() < position.applied()) {
+    private boolean project(ProjectionPosition position) throws InterruptedException {
+        var limits = context.limits();
+        long applied = context.source().appliedIndex().getAsLong();
+        Outbox.Batch batch =
+                context.source().outbox().after(position.appliedIndex(), limits.entriesMax(), limits.bytesMax());
+        if (batch.through() < position.appliedIndex()) {
             setState(ProjectionState.WAITING, "");
             return false;
         }
-        if (batch.after() > position.applied()) {
-            LOG.warn("event=projection-missed from={} to={}", position.applied() + 1, batch.after());
-            known = Optional.empty();
-            if (!tools.database().inTransaction(handle -> Positions.wantRebuild(handle, position))) {
-                throw new Superseded("the position is no longer " + position.applied());
+        if (batch.after() > position.appliedIndex()) {
+            LOG.warn("event=projection-missed from={} to={}", position.appliedIndex() + 1, batch.after());
+            cachedPosition = Optional.empty();
+            if (!context.database().inTransaction(handle -> PositionTable.requestRebuild(handle, position))) {
+                throw new Superseded("the position is no longer " + position.appliedIndex());
             }
             return true;
         }
-        projecting(batch.entries().stream().findFirst().map(OutboxEntry::stamp));
+        setProjecting(batch.entries().stream().findFirst().map(OutboxEntry::stamp));
         // Entries without events also advance the position, but at most once per poll interval.
-        if (!batch.entries().isEmpty() || batch.through() > position.applied() && isTimeToMove()) {
+        if (!batch.entries().isEmpty() || batch.through() > position.appliedIndex() && isAdvanceDue()) {
             commit(position, batch);
-            if (++batches % BATCHES_PER_SWEEP == 0) {
-                sweep(position);
+            if (++batches % BATCHES_PER_CLEANUP == 0) {
+                cleanUp(position);
             }
             boolean full = batch.through() < applied;
-            sleep(full ? Duration.ZERO : limits.pace());
+            sleep(full ? Duration.ZERO : limits.batchDelay());
             return true;
         }
-        return sweep(position);
+        return cleanUp(position);
     }
 
-    private void projecting(Optional<Instant> waitsSince) {
-        standing = new Situation(ProjectionState.PROJECTING, known, waitsSince, Optional.empty(), "");
+    private void setProjecting(Optional<Instant> oldestPendingTime) {
+        status =
+                new StatusSnapshot(ProjectionState.PROJECTING, cachedPosition, oldestPendingTime, Optional.empty(), "");
     }
 
-    private boolean isTimeToMove() {
-        return System.nanoTime() - movedSince > tools.limits().poll().toNanos();
+    private boolean isAdvanceDue() {
+        return System.nanoTime() - lastCommitNanos
+                > context.limits().pollInterval().toNanos();
     }
 
-    private void commit(Position position, Outbox.Batch batch) {
-        Delta delta = Delta.of(batch.entries(), position.applied());
+    private void commit(ProjectionPosition position, Outbox.Batch batch) {
+        RowChanges delta = RowChanges.of(batch.entries(), position.appliedIndex());
         Optional<Instant> stamp = batch.entries().isEmpty()
                 ? Optional.empty()
                 : Optional.of(batch.entries().getLast().stamp());
-        Position next = position.at(batch.through(), stamp);
+        ProjectionPosition next = position.advancedTo(batch.through(), stamp);
         try {
-            SortedMap<String, Long> branches = tools.database().inTransaction(handle -> {
-                if (!Positions.advance(handle, position, next)) {
-                    throw new Superseded("the position is no longer " + position.applied());
+            SortedMap<String, Long> branches = context.database().inTransaction(handle -> {
+                if (!PositionTable.advance(handle, position, next)) {
+                    throw new Superseded("the position is no longer " + position.appliedIndex());
                 }
                 new RowWriter(handle, position.epoch()).write(delta);
-                new HistoryWriter(handle, position.cluster(), tools.source().seal()).write(batch.entries());
-                return Tools.branches(handle, position.epoch(), delta);
+                new HistoryWriter(handle, position.cluster(), context.source().sealer()).write(batch.entries());
+                return ProjectorContext.changedBranches(handle, position.epoch(), delta);
             });
-            rememberPosition(next);
-            swept &= OldNames.droppedBefore(batch.entries()).isEmpty();
-            movedSince = System.nanoTime();
-            tools.figures().batches.incrementAndGet();
-            tools.figures()
+            cachePosition(next);
+            isCleanupDone &= AuditAnonymizer.latestCutoff(batch.entries()).isEmpty();
+            lastCommitNanos = System.nanoTime();
+            context.counters().batches.incrementAndGet();
+            context.counters()
                     .events
                     .addAndGet(batch.entries().stream()
                             .mapToLong(entry -> entry.events().size())
                             .sum());
-            projecting(Optional.empty());
-            tools.committed(branches);
+            setProjecting(Optional.empty());
+            context.notifyCommitted(branches);
         } catch (RuntimeException e) {
-            stopAtOverlap(e, position, () -> new Overlap(position.epoch(), Optional.empty(), delta.reservations()));
+            stopIfOverlap(
+                    e, position, () -> new OverlapDiagnosis(position.epoch(), Optional.empty(), delta.reservations()));
             throw e;
         }
     }
 
-    private void stopAtOverlap(RuntimeException error, Position position, Supplier<Overlap> overlap) {
-        SqlTrouble.of(error).filter(SqlTrouble::isOverlap).ifPresent(trouble -> {
-            Overlap found = overlap.get();
-            String problem = "a seat is held twice: " + found.rows(tools.database())
-                    + trouble.detail().map(d -> "; " + d).orElse("");
-            LOG.error("event=projection-stopped index={} {}", position.applied(), problem);
-            stop = Optional.of(new Stop(position.epoch(), found.building(), problem));
+    private void stopIfOverlap(
+            RuntimeException error, ProjectionPosition position, Supplier<OverlapDiagnosis> overlap) {
+        SqlError.of(error).filter(SqlError::isOverlap).ifPresent(sqlError -> {
+            OverlapDiagnosis found = overlap.get();
+            String problem = "a seat is held twice: " + found.describe(context.database())
+                    + sqlError.detail().map(d -> "; " + d).orElse("");
+            LOG.error("event=projection-stopped index={} {}", position.appliedIndex(), problem);
+            stop = Optional.of(new OverlapStop(position.epoch(), found.rebuildEpoch(), problem));
             setState(ProjectionState.STOPPED, problem);
         });
     }
 
-    private boolean sweep(Position position) {
-        if (!swept) {
-            Optional<AuditSeal> seal = tools.source().seal();
-            int rowsMax = tools.limits().rowsMax();
-            swept = !tools.database()
-                    .inTransaction(handle -> Sweep.some(handle, 0, position.epoch(), rowsMax)
-                            || new OldNames(handle, position.cluster(), seal).dropSome()
-                            || ErasedGroups.dropSome(handle, position.cluster(), seal));
+    private boolean cleanUp(ProjectionPosition position) {
+        if (!isCleanupDone) {
+            Optional<AuditSealer> seal = context.source().sealer();
+            int rowsMax = context.limits().rowsMax();
+            isCleanupDone = !context.database()
+                    .inTransaction(handle -> EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
+                            || new AuditAnonymizer(handle, position.cluster(), seal).anonymizeBatch()
+                            || ErasedAccountCleanup.cleanBatch(handle, position.cluster(), seal));
         }
-        return !swept;
+        return !isCleanupDone;
     }
 
-    private void failed(Throwable error) {
-        known = Optional.empty();
-        failingSince = failingSince.or(() -> Optional.of(System.nanoTime()));
-        tools.figures().failures.incrementAndGet();
+    private void onFailure(Throwable error) {
+        cachedPosition = Optional.empty();
+        failingSinceNanos = failingSinceNanos.or(() -> Optional.of(System.nanoTime()));
+        context.counters().failures.incrementAndGet();
         if (error instanceof Error) {
             LOG.error("event=projection-failed", error);
         }
         if (stop.isPresent()) {
             return;
         }
-        String problem = SqlTrouble.of(error).map(SqlTrouble::toString).orElseGet(error::toString);
-        if (standing.state() != ProjectionState.AWAY || isTimeToRepeat()) {
+        String problem = SqlError.of(error).map(SqlError::toString).orElseGet(error::toString);
+        if (status.state() != ProjectionState.AWAY || isLogDue()) {
             lastLoggedNanos = System.nanoTime();
             LOG.warn("event=projection-failed {}", problem);
             LOG.debug("event=projection-failed", error);
         }
         setState(ProjectionState.AWAY, problem);
-        tools.database().beginAnew();
+        context.database().reset();
     }
 
-    private boolean isTimeToRepeat() {
-        return System.nanoTime() - lastLoggedNanos > REPEAT_NANOS;
+    private boolean isLogDue() {
+        return System.nanoTime() - lastLoggedNanos > LOG_INTERVAL_NANOS;
     }
 
     private void setState(ProjectionState state, String problem) {
-        boolean leads = state != ProjectionState.STANDBY;
-        standing = new Situation(
+        boolean isLeader = state != ProjectionState.STANDBY;
+        status = new StatusSnapshot(
                 state,
-                leads ? known.or(standing::position) : Optional.empty(),
-                leads ? standing.waitsSince() : Optional.empty(),
-                failingSince,
+                isLeader ? cachedPosition.or(status::position) : Optional.empty(),
+                isLeader ? status.oldestPendingTime() : Optional.empty(),
+                failingSinceNanos,
                 problem);
     }
 
@@ -349,9 +357,9 @@ final class Projector implements AutoCloseable {
         closing.countDown();
         wake();
         try {
-            if (!thread.join(CLOSE_LIMIT)) {
-                tools.database().close();
-                thread.join(CLOSE_LIMIT);
+            if (!thread.join(CLOSE_TIMEOUT)) {
+                context.database().close();
+                thread.join(CLOSE_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,9 +1,9 @@
 package dlsms.integration.projection;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.value.Micros;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.value.Micros;
 import dlsms.core.storage.ConsistentView;
 import dlsms.core.storage.Outbox;
 import java.time.Instant;
@@ -32,102 +32,108 @@ final class Rebuild {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
 
-    private final Tools tools;
-    private final Position from;
+    private final ProjectorContext context;
+    private final ProjectionPosition startPosition;
 
     // The snapshot's rows that later events have changed or deleted. Rows added after the snapshot are tracked only if
     // deleted.
-    private final Map<RecordTable, Set<Integer>> touched = new HashMap<>();
-    private int reservationsFrom;
+    private final Map<RecordTable, Set<Integer>> changedIds = new HashMap<>();
+    private int firstKeptReservation;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
 
-    private Collection<Reservation> writing = List.of();
-    private long building;
-    private long floor;
-    private long audited;
-    private Instant newest = Instant.EPOCH;
+    private Collection<Reservation> pendingReservations = List.of();
+    private long rebuildEpoch;
+    private long snapshotIndex;
+    private long auditedIndex;
+    private Instant lastEntryTime = Instant.EPOCH;
 
-    /** @param from the position as last read; the rebuild is abandoned if it has changed since */
-    Rebuild(Tools tools, Position from) {
-        this.tools = tools;
-        this.from = from;
-        this.audited = from.audited();
-        RecordTable.ALL.forEach(table -> touched.put(table, new HashSet<>()));
+    /** @param startPosition the position as last read; the rebuild is abandoned if it has changed since */
+    Rebuild(ProjectorContext context, ProjectionPosition startPosition) {
+        this.context = context;
+        this.startPosition = startPosition;
+        this.auditedIndex = startPosition.auditedIndex();
+        RecordTable.ALL.forEach(table -> changedIds.put(table, new HashSet<>()));
     }
 
     /** @throws Superseded if this rebuild cannot continue, such as after a change of leader */
     void run() {
         begin();
-        try (ConsistentView moment = tools.source().moments().get()) {
-            floor = moment.applied().position().index();
-            lastIds = moment.applied().lastIds();
-            newest = Micros.toInstant(moment.applied().stampMicros());
-            if (floor < Math.max(from.applied(), from.audited())
-                    || !moment.cluster().filter(from.clusterId()::equals).isPresent()) {
+        try (ConsistentView snapshot = context.source().snapshots().get()) {
+            snapshotIndex = snapshot.applied().position().index();
+            lastIds = snapshot.applied().lastIds();
+            lastEntryTime = Micros.toInstant(snapshot.applied().stampMicros());
+            if (snapshotIndex < Math.max(startPosition.appliedIndex(), startPosition.auditedIndex())
+                    || !snapshot.clusterId()
+                            .filter(startPosition.clusterId()::equals)
+                            .isPresent()) {
                 throw new Superseded("the state is not the one that was asked for");
             }
             catchUp();
-            write(moment);
+            write(snapshot);
         }
         finish();
     }
 
     private void begin() {
-        building = tools.database().inTransaction(handle -> {
-            long epoch = Positions.nextEpoch(handle);
-            require(Positions.beginRebuild(handle, from, epoch));
+        rebuildEpoch = context.database().inTransaction(handle -> {
+            long epoch = PositionTable.nextEpoch(handle);
+            requireCurrent(PositionTable.beginRebuild(handle, startPosition, epoch));
             return epoch;
         });
-        tools.figures().rebuilds.incrementAndGet();
-        tools.figures().rowsRebuilt.set(0);
-        LOG.info("event=projection-rebuild-begins epoch={} from={}", building, from.applied());
+        context.counters().rebuilds.incrementAndGet();
+        context.counters().rowsRebuilt.set(0);
+        LOG.info("event=projection-rebuild-begins epoch={} from={}", rebuildEpoch, startPosition.appliedIndex());
         boolean more = true;
         while (more) {
-            more = tools.database().inTransaction(handle -> {
-                require(Positions.holdRebuild(handle, building));
-                return Sweep.some(handle, from.epoch(), building, tools.limits().rowsMax());
+            more = context.database().inTransaction(handle -> {
+                requireCurrent(PositionTable.lockRebuild(handle, rebuildEpoch));
+                return EpochCleanup.deleteBatch(
+                        handle,
+                        startPosition.epoch(),
+                        rebuildEpoch,
+                        context.limits().rowsMax());
             });
         }
     }
 
-    private void write(ConsistentView moment) {
-        moment.each(tools.limits().rowsMax(), records -> {
-            List<StateRecord> untouched = records.stream()
-                    .filter(this::isUntouched)
+    private void write(ConsistentView snapshot) {
+        snapshot.forEachChunk(context.limits().rowsMax(), records -> {
+            List<StateRecord> unchanged = records.stream()
+                    .filter(this::isUnchanged)
                     .sorted(Comparator.comparing(StateRecord::number))
                     .toList();
-            writing = Delta.reservations(untouched);
-            chunk(untouched);
+            pendingReservations = RowChanges.reservations(unchanged);
+            writeChunk(unchanged);
         });
     }
 
-    private boolean isUntouched(StateRecord record) {
-        boolean dropped = record instanceof Reservation && record.number() < reservationsFrom;
-        return !dropped && !touched.get(RecordTable.of(record)).contains(record.number());
+    private boolean isUnchanged(StateRecord record) {
+        boolean dropped = record instanceof Reservation && record.number() < firstKeptReservation;
+        return !dropped && !changedIds.get(RecordTable.of(record)).contains(record.number());
     }
 
-    private void chunk(List<StateRecord> rows) {
-        if (!tools.source().leads().getAsBoolean()) {
+    private void writeChunk(List<StateRecord> rows) {
+        if (!context.source().isLeader().getAsBoolean()) {
             throw new Superseded("another node leads");
         }
-        tools.database().inTransaction(handle -> {
-            require(Positions.holdRebuild(handle, building));
-            new RowWriter(handle, building).write(rows);
-            return building;
+        context.database().inTransaction(handle -> {
+            requireCurrent(PositionTable.lockRebuild(handle, rebuildEpoch));
+            new RowWriter(handle, rebuildEpoch).write(rows);
+            return rebuildEpoch;
         });
-        tools.figures().rowsRebuilt.addAndGet(rows.size());
+        context.counters().rowsRebuilt.addAndGet(rows.size());
         catchUp();
     }
 
     private void catchUp() {
-        long target = Math.max(floor, tools.source().applied().getAsLong());
-        while (audited < target) {
-            var limits = tools.limits();
-            Outbox.Batch batch = tools.source().outbox().after(audited, limits.entriesMax(), limits.bytesMax());
-            if (batch.through() <= audited) {
+        long target = Math.max(snapshotIndex, context.source().appliedIndex().getAsLong());
+        while (auditedIndex < target) {
+            var limits = context.limits();
+            Outbox.Batch batch = context.source().outbox().after(auditedIndex, limits.entriesMax(), limits.bytesMax());
+            if (batch.through() <= auditedIndex) {
                 throw new Superseded("the state went back");
             }
-            if (batch.after() > Math.max(audited, floor)) {
+            if (batch.after() > Math.max(auditedIndex, snapshotIndex)) {
                 throw new Superseded("the outbox has lost what has happened since the rebuild began");
             }
             write(batch);
@@ -135,59 +141,63 @@ final class Rebuild {
     }
 
     private void write(Outbox.Batch batch) {
-        Delta delta = Delta.of(batch.entries(), floor);
-        writing = delta.reservations();
-        SortedMap<String, Long> branches = tools.database().inTransaction(handle -> {
-            require(Positions.advanceRebuild(handle, building, audited, batch.through()));
-            var history =
-                    new HistoryWriter(handle, from.cluster(), tools.source().seal());
-            if (batch.after() > audited) {
-                history.audit(List.of(AuditRow.gap(audited + 1, batch.after(), newest)));
+        RowChanges delta = RowChanges.of(batch.entries(), snapshotIndex);
+        pendingReservations = delta.reservations();
+        SortedMap<String, Long> branches = context.database().inTransaction(handle -> {
+            requireCurrent(PositionTable.advanceRebuild(handle, rebuildEpoch, auditedIndex, batch.through()));
+            var history = new HistoryWriter(
+                    handle, startPosition.cluster(), context.source().sealer());
+            if (batch.after() > auditedIndex) {
+                history.writeAuditRows(List.of(AuditRow.gap(auditedIndex + 1, batch.after(), lastEntryTime)));
             }
             history.write(batch.entries());
-            new RowWriter(handle, building).write(delta);
-            return Tools.branches(handle, building, delta);
+            new RowWriter(handle, rebuildEpoch).write(delta);
+            return ProjectorContext.changedBranches(handle, rebuildEpoch, delta);
         });
-        if (batch.after() > audited) {
-            LOG.warn("event=projection-gap from={} to={}", audited + 1, batch.after());
+        if (batch.after() > auditedIndex) {
+            LOG.warn("event=projection-gap from={} to={}", auditedIndex + 1, batch.after());
         }
-        audited = batch.through();
-        if (!batch.entries().isEmpty() && audited > floor) {
-            newest = batch.entries().getLast().stamp();
+        auditedIndex = batch.through();
+        if (!batch.entries().isEmpty() && auditedIndex > snapshotIndex) {
+            lastEntryTime = batch.entries().getLast().stamp();
         }
-        remember(delta);
-        tools.committed(branches);
+        trackChanges(delta);
+        context.notifyCommitted(branches);
     }
 
-    private void remember(Delta delta) {
+    private void trackChanges(RowChanges delta) {
         for (RecordTable table : RecordTable.ALL) {
-            remember(delta.written(table).values());
-            touched.get(table).addAll(delta.gone(table));
+            trackChanges(delta.upserts(table).values());
+            changedIds.get(table).addAll(delta.deletions(table));
         }
-        reservationsFrom = Math.max(reservationsFrom, delta.reservationsFrom());
+        firstKeptReservation = Math.max(firstKeptReservation, delta.firstKeptReservation());
     }
 
-    private void remember(Collection<StateRecord> changed) {
+    private void trackChanges(Collection<StateRecord> changed) {
         changed.stream()
                 .filter(record -> record.number() <= lastIds.of(record))
-                .forEach(record -> touched.get(RecordTable.of(record)).add(record.number()));
+                .forEach(record -> changedIds.get(RecordTable.of(record)).add(record.number()));
     }
 
     private void finish() {
-        tools.database().inTransaction(handle -> {
-            require(Positions.finishRebuild(handle, building, audited, newest));
-            return building;
+        context.database().inTransaction(handle -> {
+            requireCurrent(PositionTable.finishRebuild(handle, rebuildEpoch, auditedIndex, lastEntryTime));
+            return rebuildEpoch;
         });
-        LOG.info("event=projection-rebuilt epoch={} index={} rows={}", building, audited, tools.figures().rowsRebuilt);
+        LOG.info(
+                "event=projection-rebuilt epoch={} index={} rows={}",
+                rebuildEpoch,
+                auditedIndex,
+                context.counters().rowsRebuilt);
     }
 
     /** Returns the data needed to diagnose a violation of the exclusion constraint. */
-    Overlap overlap() {
-        return new Overlap(building, Optional.of(building), writing);
+    OverlapDiagnosis overlapDiagnosis() {
+        return new OverlapDiagnosis(rebuildEpoch, Optional.of(rebuildEpoch), pendingReservations);
     }
 
-    private static void require(boolean held) {
-        if (!held) {
+    private static void requireCurrent(boolean isCurrent) {
+        if (!isCurrent) {
             throw new Superseded("somebody else goes on with the rebuild");
         }
     }

@@ -1,45 +1,45 @@
 package dlsms.integration.projection;
 
-import static dlsms.integration.projection.Column.flag;
-import static dlsms.integration.projection.Column.number;
-import static dlsms.integration.projection.Column.optionalTime;
-import static dlsms.integration.projection.Column.text;
-import static dlsms.integration.projection.Column.time;
+import static dlsms.integration.projection.RecordColumn.flag;
+import static dlsms.integration.projection.RecordColumn.number;
+import static dlsms.integration.projection.RecordColumn.optionalTime;
+import static dlsms.integration.projection.RecordColumn.text;
+import static dlsms.integration.projection.RecordColumn.time;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.AccountFlag;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.ImportSource;
-import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.LocalName;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlaceRecord;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.SeatText;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.TermsOfUse;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.Offer;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Party;
+import dlsms.core.model.Picture;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.time.DayOfWeek;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -51,26 +51,26 @@ import java.util.stream.Stream;
 /** Lists the columns of accounts, seats, reservations, the waitlist and settings. See also {@link LoanColumns}. */
 final class RecordColumns {
 
-    static final List<Column<User>> USERS = withProfile(List.of(
+    static final List<RecordColumn<User>> USERS = withProfile(List.of(
             text("student_id", User::studentId),
             text("name", User::name),
-            flag("staff", User::staff),
+            flag("staff", User::isStaff),
             flag("operator", user -> user.role() == Role.OPERATOR),
             time("created_at", User::created),
-            text("user_group", user -> user.standing().group()),
-            text("card", user -> user.standing().card()),
-            flag("blocked", user -> user.standing().blocked()),
-            number("no_shows", user -> user.standing().allNoShows().size()),
-            optionalTime("paused_until_at", user -> user.standing().pausedUntil()),
+            text("user_group", user -> user.details().group()),
+            text("card", user -> user.details().card()),
+            flag("blocked", user -> user.details().isBlocked()),
+            number("no_shows", user -> user.details().allNoShows().size()),
+            optionalTime("paused_until_at", user -> user.details().pausedUntil()),
             text(
                     "paused_in",
-                    user -> user.standing().history().localPenalties().stream()
+                    user -> user.details().history().localPenalties().stream()
                             .filter(local -> local.pausedUntil().isPresent())
                             .map(local -> local.place().area().isEmpty()
                                     ? local.place().branch()
                                     : local.place().area())
                             .collect(Collectors.joining(", "))),
-            optionalTime("ends_at", user -> user.life().ends()),
+            optionalTime("ends_at", user -> user.lifecycle().expiresAt()),
             text("staff_branches", user -> String.join("\n", user.assignment().branches())),
             // Empty for managers of single branches, whose rows older releases write too.
             text(
@@ -79,22 +79,22 @@ final class RecordColumns {
                             ? user.assignment().role().field()
                             : ""),
             flag("staff_everywhere", user -> user.assignment().everywhere()),
-            new Column<User>(
+            new RecordColumn<User>(
                             "second_factor",
                             user -> user.security().secondFactor().map(any -> true))
                     .auditedOnlyIfSet(),
-            new Column<User>("keys", RecordColumns::keys).auditedOnlyIfSet(),
-            new Column<User>(
+            new RecordColumn<User>("keys", RecordColumns::formatKeys).auditedOnlyIfSet(),
+            new RecordColumn<User>(
                             "page_language",
-                            user -> Optional.of(user.standing().profile().pageLanguage())
+                            user -> Optional.of(user.details().profile().pageLanguage())
                                     .filter(tag -> !tag.isEmpty()))
                     .auditedOnlyIfSet(),
-            new Column<User>(
+            new RecordColumn<User>(
                             "terms_language",
-                            user -> user.standing().access().terms().flatMap(TermsOfUse.Acceptance::translation))
+                            user -> user.details().access().terms().flatMap(TermsOfUse.Acceptance::translation))
                     .auditedOnlyIfSet()));
 
-    static final List<Column<Seat>> SEATS = withDetails(List.of(
+    static final List<RecordColumn<Seat>> SEATS = withDetails(List.of(
             text("branch", Seat::branch),
             text("area", Seat::area),
             flag("has_power", Seat::power),
@@ -106,11 +106,11 @@ final class RecordColumns {
                     seat -> seat.details().features().stream()
                             .map(SeatFeature::field)
                             .collect(Collectors.joining(","))),
-            optionalTime("closed_from", seat -> closed(seat).map(Slot::start)),
-            optionalTime("closed_until", seat -> closed(seat).map(Slot::end)),
+            optionalTime("closed_from", seat -> firstClosedPeriod(seat).map(Slot::start)),
+            optionalTime("closed_until", seat -> firstClosedPeriod(seat).map(Slot::end)),
             text(
                     "closed_reason",
-                    seat -> firstClosure(seat).map(SeatDetails.Closing::reason).orElse("")),
+                    seat -> firstClosure(seat).map(SeatDetails.Closure::reason).orElse("")),
             text(
                     "more_closures",
                     seat -> seat.details().closings().stream()
@@ -125,22 +125,22 @@ final class RecordColumns {
                     seat -> seat.details().lent().stream()
                             .map(slot -> slot.start() + "/" + slot.end())
                             .collect(Collectors.joining("\n"))),
-            new Column<Seat>(
+            new RecordColumn<Seat>(
                             "report",
                             seat -> seat.details()
                                     .report()
                                     .map(report -> report.kind().name()))
                     .auditedOnlyIfSet(),
-            Column.<Seat>optionalTime(
+            RecordColumn.<Seat>optionalTime(
                             "reported_until",
                             seat -> seat.details()
                                     .report()
                                     .map(report -> report.period().end()))
                     .auditedOnlyIfSet(),
-            picture(seat -> seat.details().picture()),
-            descriptions(seat -> seat.details().picture())));
+            pictureColumn(seat -> seat.details().picture()),
+            descriptionsColumn(seat -> seat.details().picture())));
 
-    static final List<Column<Reservation>> RESERVATIONS = List.of(
+    static final List<RecordColumn<Reservation>> RESERVATIONS = List.of(
             number("user_id", reservation -> reservation.user().value()),
             number("seat_id", reservation -> reservation.seat().value()),
             time("starts_at", reservation -> reservation.slot().start()),
@@ -149,113 +149,114 @@ final class RecordColumns {
             time("created_at", Reservation::created),
             optionalTime("checked_in_at", Reservation::checkedIn),
             optionalTime("release_at", Reservation::checkInDeadline),
-            new Column<>(
+            new RecordColumn<>(
                     "first_id",
                     reservation -> reservation
                             .details()
                             .origin()
                             .map(first -> first.id().value())),
-            new Column<>("proof", reservation -> reservation.details().proof().map(Proof::field)),
+            new RecordColumn<>(
+                    "proof", reservation -> reservation.details().proof().map(Proof::field)),
             flag("uncounted", reservation -> reservation.details().uncounted()),
-            new Column<>(
+            new RecordColumn<>(
                     "source_id",
                     reservation ->
-                            reservation.details().source().map(ImportSource::id).map(Cells::text)),
+                            reservation.details().source().map(ImportSource::id).map(SqlValues::sanitize)),
             optionalTime(
                     "reported_at",
-                    reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),
-            new Column<>("party", reservation -> party(reservation.party())),
+                    reservation -> reservation.details().emptyReport().map(ReservationDetails.EmptyReport::time)),
+            new RecordColumn<>("party", reservation -> partyJson(reservation.party())),
             flag("continued", Reservation::isContinued),
-            new Column<>(
+            new RecordColumn<>(
                     "series_id", reservation -> reservation.details().series().map(ReservationId::value)),
             flag("interrupted", reservation -> reservation.details().interrupted()),
             number("extensions", reservation -> reservation.details().extensions()),
             flag("no_check_in", reservation -> reservation.details().noCheckIn()),
-            new Column<>(
+            new RecordColumn<>(
                     "seat_problem",
                     reservation -> reservation
                             .details()
                             .problem()
                             .map(problem -> problem.kind().name())),
-            Column.<Reservation>optionalTime(
+            RecordColumn.<Reservation>optionalTime(
                             "counted_from", reservation -> reservation.details().countedFrom())
                     .auditedOnlyIfSet());
 
-    static final List<Column<WaitlistEntry>> WAITLIST = List.of(
+    static final List<RecordColumn<WaitlistEntry>> WAITLIST = List.of(
             number("user_id", entry -> entry.user().value()),
-            new Column<>("seat_id", entry -> entry.seat().map(SeatId::value)),
+            new RecordColumn<>("seat_id", entry -> entry.seat().map(SeatId::value)),
             text("branch", WaitlistEntry::branch),
             text("area", WaitlistEntry::area),
             optionalTime("desired_at", WaitlistEntry::desired),
             optionalTime("desired_until", WaitlistEntry::end),
             time("created_at", WaitlistEntry::created),
             optionalTime("notified_at", WaitlistEntry::notified),
-            new Column<>(
+            new RecordColumn<>(
                     "offered_seat_id",
                     entry -> entry.offer().map(offer -> offer.seat().value())),
             optionalTime("offer_over_at", entry -> entry.offer().map(Offer::until)),
-            new Column<>("offer_held", entry -> entry.offer().map(Offer::held)));
+            new RecordColumn<>("offer_held", entry -> entry.offer().map(Offer::held)));
 
-    static final List<Column<BookingRules>> BOOKING_RULES = Stream.concat(
-                    Stream.<Column<BookingRules>>of(
+    static final List<RecordColumn<BookingRules>> BOOKING_RULES = Stream.concat(
+                    Stream.<RecordColumn<BookingRules>>of(
                             text("branch", RecordColumns::branch),
                             text("area", RecordColumns::area),
                             text("user_group", rules -> rules.scope().group()),
-                            new Column<>(
+                            new RecordColumn<>(
                                     "first_day",
                                     rules -> rules.terms()
                                             .days()
                                             .map(days -> days.first().toString())),
-                            new Column<>(
+                            new RecordColumn<>(
                                     "last_day",
                                     rules -> rules.terms()
                                             .days()
                                             .map(days -> days.last().toString())),
-                            new Column<>("weekdays", RecordColumns::weekdays).auditedOnlyIfSet(),
+                            new RecordColumn<>("weekdays", RecordColumns::weekdays).auditedOnlyIfSet(),
                             text("explanation", rules -> rules.terms().explanation())),
-                    Stream.of(BookingRule.values()).map(RecordColumns::column))
+                    Stream.of(BookingRule.values()).map(RecordColumns::ruleColumn))
             .toList();
 
-    static final List<Column<OpeningHours>> OPENING_HOURS = List.of(
+    static final List<RecordColumn<OpeningHours>> OPENING_HOURS = List.of(
             text("branch", RecordColumns::branch),
             text("area", RecordColumns::area),
-            new Column<>("time_zone", set -> set.zone().map(ZoneOffsets::zone)),
-            new Column<>("week", set -> HoursText.week(set.hours())),
-            new Column<>("special_days", set -> HoursText.special(set.hours())));
+            new RecordColumn<>("time_zone", settings -> settings.zone().map(ZoneOffsets::zone)),
+            new RecordColumn<>("week", settings -> OpeningHoursFormat.formatWeek(settings.hours())),
+            new RecordColumn<>("special_days", settings -> OpeningHoursFormat.formatSpecialDays(settings.hours())));
 
-    static final List<Column<PlaceDetails>> PLACES = withLibraryDetails(List.of(
+    static final List<RecordColumn<PlaceDetails>> PLACES = withLibraryDetails(List.of(
             text("branch", RecordColumns::branch),
             text("area", RecordColumns::area),
             text("name", PlaceDetails::name),
-            text("name_en", place -> place.localNames().getOrDefault("en", "")),
-            text("name_de", place -> place.localNames().getOrDefault("de", "")),
-            text("name_zh", place -> place.localNames().getOrDefault("zh", "")),
+            text("name_en", place -> place.translatedNames().getOrDefault("en", "")),
+            text("name_de", place -> place.translatedNames().getOrDefault("de", "")),
+            text("name_zh", place -> place.translatedNames().getOrDefault("zh", "")),
             text("other_names", RecordColumns::otherNames)
-                    .auditedOnlyIf(
-                            place -> !LocalName.others(place.localNames()).isEmpty()),
+                    .auditedOnlyIf(place -> !PlaceNameField.namesWithoutField(place.translatedNames())
+                            .isEmpty()),
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
             text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))),
-            picture(PlaceDetails::picture),
-            descriptions(PlaceDetails::picture)));
+            pictureColumn(PlaceDetails::picture),
+            descriptionsColumn(PlaceDetails::picture)));
 
     /** The texts themselves are omitted, because each change would copy a whole language to the audit log twice. */
-    static final List<Column<OwnTexts>> OWN_TEXTS = List.of(
-            text("language", OwnTexts::language),
+    static final List<RecordColumn<CustomTexts>> OWN_TEXTS = List.of(
+            text("language", CustomTexts::language),
             number("text_count", own -> own.texts().size()));
 
     private RecordColumns() {}
 
     /** Returns a line for each key of a program, with its kind, its end and the number of its issuer. */
-    private static Optional<String> keys(User user) {
+    private static Optional<String> formatKeys(User user) {
         return user.security().keys().stream()
-                .map(key -> key.kind() + " " + key.until().truncatedTo(ChronoUnit.SECONDS) + " " + key.issuer())
+                .map(key -> key.kind() + " " + key.expiresAt().truncatedTo(ChronoUnit.SECONDS) + " " + key.issuer())
                 .reduce((one, other) -> one + "\n" + other);
     }
 
     /** Appends the library's terms, links and colour. The logo is too large to be logged with each change. */
-    private static List<Column<PlaceDetails>> withLibraryDetails(List<Column<PlaceDetails>> columns) {
-        Stream<Column<PlaceDetails>> details = Stream.of(
+    private static List<RecordColumn<PlaceDetails>> withLibraryDetails(List<RecordColumn<PlaceDetails>> columns) {
+        Stream<RecordColumn<PlaceDetails>> details = Stream.of(
                         LibraryDetail.COLOUR,
                         LibraryDetail.IMPRINT_URL,
                         LibraryDetail.PRIVACY_URL,
@@ -263,19 +264,19 @@ final class RecordColumns {
                         LibraryDetail.TERMS_VERSION,
                         LibraryDetail.TERMS_TEXT,
                         LibraryDetail.TERMS_URL)
-                .map(detail -> new Column<PlaceDetails>(
+                .map(detail -> new RecordColumn<PlaceDetails>(
                                 detail.field(),
                                 place -> place.isAudited()
                                         ? Optional.ofNullable(place.library().get(detail))
-                                                .map(Cells::text)
+                                                .map(SqlValues::sanitize)
                                         : Optional.empty())
                         .auditedOnlyIf(PlaceDetails::isAudited));
-        Stream<Column<PlaceDetails>> languages = Stream.of(
-                new Column<PlaceDetails>(
+        Stream<RecordColumn<PlaceDetails>> languages = Stream.of(
+                new RecordColumn<PlaceDetails>(
                                 "default_language",
                                 place -> Optional.ofNullable(place.library().get(LibraryDetail.DEFAULT_LANGUAGE)))
                         .auditedOnlyIfSet(),
-                new Column<PlaceDetails>(
+                new RecordColumn<PlaceDetails>(
                                 "terms_translations",
                                 place -> TermsOfUse.of(place).translations().entrySet().stream()
                                         .map(each -> each.getKey() + ": " + each.getValue())
@@ -285,17 +286,18 @@ final class RecordColumns {
                 .toList();
     }
 
-    private static <R extends StateRecord> Column<R> picture(Function<R, Picture> of) {
-        return new Column<R>(
+    private static <R extends StateRecord> RecordColumn<R> pictureColumn(Function<R, Picture> pictureOf) {
+        return new RecordColumn<R>(
                         "picture",
-                        record -> Optional.of(of.apply(record).file().hash()).filter(hash -> !hash.isEmpty()))
+                        record -> Optional.of(pictureOf.apply(record).file().hash())
+                                .filter(hash -> !hash.isEmpty()))
                 .auditedOnlyIfSet();
     }
 
-    private static <R extends StateRecord> Column<R> descriptions(Function<R, Picture> of) {
-        return new Column<R>(
+    private static <R extends StateRecord> RecordColumn<R> descriptionsColumn(Function<R, Picture> pictureOf) {
+        return new RecordColumn<R>(
                         "descriptions",
-                        record -> of.apply(record).descriptions().entrySet().stream()
+                        record -> pictureOf.apply(record).descriptions().entrySet().stream()
                                 .map(each -> each.getKey() + ": " + each.getValue())
                                 .reduce((one, other) -> one + "\n" + other))
                 .auditedOnlyIfSet();
@@ -303,31 +305,31 @@ final class RecordColumns {
 
     private static String otherNames(PlaceDetails place) {
         var json = new JsonObject();
-        LocalName.others(place.localNames()).forEach(json::addProperty);
+        PlaceNameField.namesWithoutField(place.translatedNames()).forEach(json::addProperty);
         return json.toString();
     }
 
     /** Appends the columns for the text fields and flags added after level 1. */
-    private static List<Column<User>> withProfile(List<Column<User>> columns) {
-        Stream<Column<User>> texts = ProfileField.ADDED.stream()
+    private static List<RecordColumn<User>> withProfile(List<RecordColumn<User>> columns) {
+        Stream<RecordColumn<User>> texts = ProfileField.ADDED_AFTER_LEVEL_ONE.stream()
                 .map(field ->
-                        text(field.field(), user -> user.standing().profile().get(field)));
-        Stream<Column<User>> flags = AccountFlag.ADDED.stream()
-                .map(flag -> flag(flag.field(), user -> user.standing().has(flag)));
+                        text(field.field(), user -> user.details().profile().get(field)));
+        Stream<RecordColumn<User>> flags = AccountFlag.ADDED_AFTER_LEVEL_ONE.stream()
+                .map(flag -> flag(flag.field(), user -> user.details().has(flag)));
         return Stream.concat(columns.stream(), Stream.concat(texts, flags)).toList();
     }
 
-    private static List<Column<Seat>> withDetails(List<Column<Seat>> columns) {
-        Stream<Column<Seat>> quantities = Stream.of(SeatQuantity.values())
+    private static List<RecordColumn<Seat>> withDetails(List<RecordColumn<Seat>> columns) {
+        Stream<RecordColumn<Seat>> quantities = Stream.of(SeatQuantity.values())
                 .map(field -> number(field.field(), seat -> seat.details().quantity(field)));
-        Stream<Column<Seat>> texts = Stream.of(SeatText.values())
+        Stream<RecordColumn<Seat>> texts = Stream.of(SeatText.values())
                 .map(field -> text(field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
     }
 
     /** Returns a rule's column. Older releases must seal the same audit rows, so newer rules appear only if set. */
-    private static Column<BookingRules> column(BookingRule rule) {
-        var column = new Column<BookingRules>(rule.field(), rules -> value(rules, rule));
+    private static RecordColumn<BookingRules> ruleColumn(BookingRule rule) {
+        var column = new RecordColumn<BookingRules>(rule.field(), rules -> ruleValue(rules, rule));
         return rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0 ? column : column.auditedOnlyIfSet();
     }
 
@@ -338,16 +340,16 @@ final class RecordColumns {
                 : Optional.of(days.stream().map(DayOfWeek::name).collect(Collectors.joining(", ")));
     }
 
-    private static Optional<?> value(BookingRules rules, BookingRule rule) {
+    private static Optional<?> ruleValue(BookingRules rules, BookingRule rule) {
         return switch (rule.kind()) {
             case NUMBER, TIME_OF_DAY -> rules.value(rule);
             case FLAG -> rules.value(rule).map(value -> value > 0);
-            case TEXT -> Optional.ofNullable(rules.terms().texts().get(rule)).map(Cells::text);
+            case TEXT -> Optional.ofNullable(rules.terms().texts().get(rule)).map(SqlValues::sanitize);
         };
     }
 
     /** Returns the party as JSON, or empty if the user is alone and needs no approval. */
-    private static Optional<String> party(Party party) {
+    private static Optional<String> partyJson(Party party) {
         if (party.equals(Party.NONE)) {
             return Optional.empty();
         }
@@ -372,19 +374,19 @@ final class RecordColumns {
         return seat.details().position().orElse(SeatDetails.Position.NONE);
     }
 
-    private static Optional<Slot> closed(Seat seat) {
-        return firstClosure(seat).map(SeatDetails.Closing::slot);
+    private static Optional<Slot> firstClosedPeriod(Seat seat) {
+        return firstClosure(seat).map(SeatDetails.Closure::slot);
     }
 
-    private static Optional<SeatDetails.Closing> firstClosure(Seat seat) {
+    private static Optional<SeatDetails.Closure> firstClosure(Seat seat) {
         return seat.details().closings().stream().findFirst();
     }
 
-    private static String branch(PlaceRecord set) {
-        return set.scope().branch();
+    private static String branch(PlaceRecord settings) {
+        return settings.scope().branch();
     }
 
-    private static String area(PlaceRecord set) {
-        return set.scope().area();
+    private static String area(PlaceRecord settings) {
+        return settings.scope().area();
     }
 }

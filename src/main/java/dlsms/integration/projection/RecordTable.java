@@ -1,26 +1,26 @@
 package dlsms.integration.projection;
 
-import static dlsms.integration.projection.Column.number;
+import static dlsms.integration.projection.RecordColumn.number;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.OwnTexts;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -53,7 +53,7 @@ final class RecordTable {
     static final RecordTable APPLICATIONS = new RecordTable("applications", Application.class, LoanColumns.APPLICATION);
     static final RecordTable DRAW_ENTRIES = new RecordTable("draw_entries", DrawEntry.class, DrawColumns.ENTRY);
     static final RecordTable DRAW_RESULTS = new RecordTable("draw_results", DrawResult.class, DrawColumns.RESULT);
-    static final RecordTable OWN_TEXTS = new RecordTable("own_texts", OwnTexts.class, RecordColumns.OWN_TEXTS);
+    static final RecordTable OWN_TEXTS = new RecordTable("own_texts", CustomTexts.class, RecordColumns.OWN_TEXTS);
 
     /** All tables in dependency order, referenced tables first. */
     static final List<RecordTable> ALL = List.of(
@@ -72,23 +72,24 @@ final class RecordTable {
             DRAW_RESULTS,
             OWN_TEXTS);
 
-    private static final String NONE = "none";
+    private static final String NULL_TEXT = "none";
 
-    private final String title;
-    private final List<Column<StateRecord>> columns;
-    private final String insert;
+    private final String tableName;
+    private final List<RecordColumn<StateRecord>> columns;
+    private final String upsertSql;
 
-    private <R extends StateRecord> RecordTable(String title, Class<R> type, List<Column<R>> columns) {
-        this.title = title;
+    private <R extends StateRecord> RecordTable(String tableName, Class<R> type, List<RecordColumn<R>> columns) {
+        this.tableName = tableName;
         this.columns = Stream.concat(
                         Stream.of(number("id", StateRecord::number)),
-                        columns.stream().map(column -> column.of(type)))
+                        columns.stream().map(column -> column.forRecordType(type)))
                 .toList();
-        this.insert = "INSERT INTO projection." + title + " (epoch, " + names("", ", ") + ") VALUES (:epoch, "
-                + names(":", ", ") + ") ON CONFLICT (epoch, id) DO UPDATE SET "
-                + this.columns.stream()
-                        .map(column -> column.name() + " = EXCLUDED." + column.name())
-                        .collect(Collectors.joining(", "));
+        this.upsertSql =
+                "INSERT INTO projection." + tableName + " (epoch, " + columnList("", ", ") + ") VALUES (:epoch, "
+                        + columnList(":", ", ") + ") ON CONFLICT (epoch, id) DO UPDATE SET "
+                        + this.columns.stream()
+                                .map(column -> column.name() + " = EXCLUDED." + column.name())
+                                .collect(Collectors.joining(", "));
     }
 
     static RecordTable of(StateRecord record) {
@@ -106,53 +107,54 @@ final class RecordTable {
             case Application application -> APPLICATIONS;
             case DrawEntry entry -> DRAW_ENTRIES;
             case DrawResult result -> DRAW_RESULTS;
-            case OwnTexts own -> OWN_TEXTS;
+            case CustomTexts own -> OWN_TEXTS;
         };
     }
 
-    String title() {
-        return title;
+    String tableName() {
+        return tableName;
     }
 
-    private String names(String before, String between) {
-        return columns.stream().map(column -> before + column.name()).collect(Collectors.joining(between));
+    private String columnList(String prefix, String separator) {
+        return columns.stream().map(column -> prefix + column.name()).collect(Collectors.joining(separator));
     }
 
     /** Returns the SQL that inserts or updates a row. It needs {@code epoch} and the values of {@link #bind}. */
-    String insert() {
-        return insert;
+    String upsertSql() {
+        return upsertSql;
     }
 
     void bind(PreparedBatch row, StateRecord record) {
-        for (Column<StateRecord> column : columns) {
+        for (RecordColumn<StateRecord> column : columns) {
             Optional<?> value = column.value().apply(record);
-            row.bind(column.name(), value.map(RecordTable::bound));
+            row.bind(column.name(), value.map(RecordTable::toSqlValue));
         }
     }
 
-    private static Object bound(Object value) {
+    private static Object toSqlValue(Object value) {
         return value instanceof Instant moment ? moment.atOffset(ZoneOffset.UTC) : value;
     }
 
     /** Returns the SQL that selects all rows of one epoch. */
-    String query() {
-        return "SELECT " + names("", ", ") + " FROM projection." + title + " WHERE epoch = :epoch";
+    String selectSql() {
+        return "SELECT " + columnList("", ", ") + " FROM projection." + tableName + " WHERE epoch = :epoch";
     }
 
     /** Returns the record as JSON for the audit log. */
-    static JsonObject json(StateRecord record) {
+    static JsonObject toJson(StateRecord record) {
         var json = new JsonObject();
-        for (Column<StateRecord> column : of(record).columns) {
+        for (RecordColumn<StateRecord> column : of(record).columns) {
             if (column.isAudited().test(record)) {
                 Optional<?> value = column.value().apply(record);
                 json.add(
-                        column.name(), value.<JsonElement>map(RecordTable::json).orElse(JsonNull.INSTANCE));
+                        column.name(),
+                        value.<JsonElement>map(RecordTable::toJson).orElse(JsonNull.INSTANCE));
             }
         }
         return json;
     }
 
-    private static JsonPrimitive json(Object value) {
+    private static JsonPrimitive toJson(Object value) {
         return switch (value) {
             case Number number -> new JsonPrimitive(number);
             case Boolean flag -> new JsonPrimitive(flag);
@@ -161,32 +163,34 @@ final class RecordTable {
     }
 
     /** Formats a record as one line, for comparison with its row in PostgreSQL. */
-    static String text(StateRecord record) {
+    static String formatRow(StateRecord record) {
         return of(record).columns.stream()
-                .map(column ->
-                        column.value().apply(record).map(RecordTable::cell).orElse(NONE))
+                .map(column -> column.value()
+                        .apply(record)
+                        .map(RecordTable::formatValue)
+                        .orElse(NULL_TEXT))
                 .collect(Collectors.joining("|"));
     }
 
-    private static String cell(Object value) {
+    private static String formatValue(Object value) {
         return value instanceof Boolean flag ? flag ? "t" : "f" : value.toString();
     }
 
-    /** Formats a row from PostgreSQL in the same way as {@link #text(StateRecord)}. */
-    String text(ResultSet row) throws SQLException {
+    /** Formats a row from PostgreSQL in the same way as {@link #formatRow(StateRecord)}. */
+    String formatRow(ResultSet row) throws SQLException {
         var text = new StringBuilder();
-        for (Column<StateRecord> column : columns) {
-            text.append(text.isEmpty() ? "" : "|").append(cell(row, column));
+        for (RecordColumn<StateRecord> column : columns) {
+            text.append(text.isEmpty() ? "" : "|").append(formatValue(row, column));
         }
         return text.toString();
     }
 
-    private static String cell(ResultSet row, Column<StateRecord> column) throws SQLException {
+    private static String formatValue(ResultSet row, RecordColumn<StateRecord> column) throws SQLException {
         String value = column.isTime()
                 ? Optional.ofNullable(row.getObject(column.name(), OffsetDateTime.class))
                         .map(time -> time.toInstant().toString())
-                        .orElse(NONE)
+                        .orElse(NULL_TEXT)
                 : row.getString(column.name());
-        return row.wasNull() ? NONE : value;
+        return row.wasNull() ? NULL_TEXT : value;
     }
 }

@@ -17,37 +17,37 @@ final class RowFingerprints {
     private final TreeMap<Integer, long[]> chunks = new TreeMap<>();
 
     void put(int id, String text) {
-        chunk(id)[place(id)] = fingerprint(text);
+        chunk(id)[offset(id)] = fingerprint(text);
     }
 
     void remove(int id) {
-        chunk(id)[place(id)] = ABSENT;
+        chunk(id)[offset(id)] = ABSENT;
     }
 
     /** Removes all rows whose id is less than {@code id}. */
     void removeBefore(int id) {
         chunks.headMap(id >> CHUNK_BITS).clear();
-        Arrays.fill(chunk(id), 0, place(id), ABSENT);
+        Arrays.fill(chunk(id), 0, offset(id), ABSENT);
     }
 
     /** Removes the row, and returns whether its fingerprint matched the text. */
-    boolean take(int id, String text) {
-        boolean same = chunk(id)[place(id)] == fingerprint(text);
+    boolean removeAndCompare(int id, String text) {
+        boolean same = chunk(id)[offset(id)] == fingerprint(text);
         remove(id);
         return same;
     }
 
     /** Returns at most {@code max} ids of the remaining rows, lowest first. */
-    List<Integer> left(int max) {
-        var left = new ArrayList<Integer>();
+    List<Integer> remainingIds(int max) {
+        var remaining = new ArrayList<Integer>();
         chunks.forEach((number, chunk) -> {
-            for (int i = 0; i < chunk.length && left.size() < max; i++) {
+            for (int i = 0; i < chunk.length && remaining.size() < max; i++) {
                 if (chunk[i] != ABSENT) {
-                    left.add((number << CHUNK_BITS) + i);
+                    remaining.add((number << CHUNK_BITS) + i);
                 }
             }
         });
-        return left;
+        return remaining;
     }
 
     /** Returns the number of remaining rows. */
@@ -62,7 +62,7 @@ final class RowFingerprints {
         return chunks.computeIfAbsent(id >> CHUNK_BITS, number -> new long[1 << CHUNK_BITS]);
     }
 
-    private static int place(int id) {
+    private static int offset(int id) {
         return id & (1 << CHUNK_BITS) - 1;
     }
 

@@ -1,8 +1,8 @@
 package dlsms.integration.projection;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
@@ -19,16 +19,16 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 final class RowWriter {
 
     /** The maximum number of rows per round trip, which limits the memory for bound parameters. */
-    static final int ROWS_AT_ONCE = 2_500;
+    static final int BATCH_ROWS_MAX = 2_500;
 
-    private static final String BRANCHES = """
+    private static final String INSERT_BRANCH = """
             INSERT INTO projection.branches (epoch, branch) VALUES (:epoch, :branch) ON CONFLICT DO NOTHING""";
 
-    private static final String AREAS = """
+    private static final String INSERT_AREA = """
             INSERT INTO projection.areas (epoch, branch, area) VALUES (:epoch, :branch, :area)
             ON CONFLICT DO NOTHING""";
 
-    private static final String RESERVATIONS_GONE =
+    private static final String DELETE_OLD_RESERVATIONS =
             "DELETE FROM projection.reservations WHERE epoch = :epoch AND id < :from";
 
     private final Handle handle;
@@ -40,24 +40,24 @@ final class RowWriter {
     }
 
     /** @return the number of rows written or deleted */
-    int write(Delta delta) {
-        if (delta.reservationsFrom() > 0) {
-            handle.createUpdate(RESERVATIONS_GONE)
+    int write(RowChanges delta) {
+        if (delta.firstKeptReservation() > 0) {
+            handle.createUpdate(DELETE_OLD_RESERVATIONS)
                     .bind("epoch", epoch)
-                    .bind("from", delta.reservationsFrom())
+                    .bind("from", delta.firstKeptReservation())
                     .execute();
         }
         int rows = 0;
         for (RecordTable table : RecordTable.ALL) {
-            Collection<StateRecord> written = delta.written(table).values();
-            Collection<Integer> gone = delta.gone(table);
-            delete(table, gone);
+            Collection<StateRecord> written = delta.upserts(table).values();
+            Collection<Integer> deleted = delta.deletions(table);
+            delete(table, deleted);
             if (table == RecordTable.RESERVATIONS) {
                 writeReservations(written, delta.moved());
             } else {
                 write(written);
             }
-            rows += written.size() + gone.size();
+            rows += written.size() + deleted.size();
         }
         return rows;
     }
@@ -65,19 +65,19 @@ final class RowWriter {
     // Writes reservations so that they never overlap, even briefly within the transaction: first writes the
     // reservations that no longer occupy a seat, then deletes the moved reservations, and finally writes the rest.
     private void writeReservations(Collection<StateRecord> reservations, Collection<Integer> moved) {
-        var byBlocking = reservations.stream().collect(Collectors.partitioningBy(RowWriter::blocks));
+        var byBlocking = reservations.stream().collect(Collectors.partitioningBy(RowWriter::occupiesSeat));
         write(byBlocking.get(false));
         delete(RecordTable.RESERVATIONS, moved);
         write(byBlocking.get(true));
     }
 
-    private static boolean blocks(StateRecord record) {
-        return record instanceof Reservation reservation && reservation.status().blocks();
+    private static boolean occupiesSeat(StateRecord record) {
+        return record instanceof Reservation reservation && reservation.status().occupiesSeat();
     }
 
     private void delete(RecordTable table, Collection<Integer> ids) {
-        String sql = "DELETE FROM projection." + table.title() + " WHERE epoch = :epoch AND id = :id";
-        batch(sql, ids, (row, id) -> row.bind("id", id));
+        String sql = "DELETE FROM projection." + table.tableName() + " WHERE epoch = :epoch AND id = :id";
+        executeBatch(sql, ids, (row, id) -> row.bind("id", id));
     }
 
     /** @param records records of one kind, ordered by id because of the constraint on the reservations table */
@@ -89,21 +89,24 @@ final class RowWriter {
         if (table == RecordTable.SEATS) {
             writePlaces(records.stream().map(Seat.class::cast).toList());
         }
-        batch(table.insert(), records, table::bind);
+        executeBatch(table.upsertSql(), records, table::bind);
     }
 
     private void writePlaces(List<Seat> seats) {
         SortedSet<String> branches = new TreeSet<>();
         SortedSet<AreaKey> areas = new TreeSet<>();
         for (Seat seat : seats) {
-            branches.add(Cells.text(seat.branch()));
+            branches.add(SqlValues.sanitize(seat.branch()));
             areas.add(AreaKey.of(seat));
         }
-        batch(BRANCHES, branches, (row, branch) -> row.bind("branch", branch));
-        batch(AREAS, areas, (row, place) -> row.bind("branch", place.branch()).bind("area", place.area()));
+        executeBatch(INSERT_BRANCH, branches, (row, branch) -> row.bind("branch", branch));
+        executeBatch(
+                INSERT_AREA,
+                areas,
+                (row, place) -> row.bind("branch", place.branch()).bind("area", place.area()));
     }
 
-    private <T> void batch(String sql, Collection<T> values, BiConsumer<PreparedBatch, T> binding) {
+    private <T> void executeBatch(String sql, Collection<T> values, BiConsumer<PreparedBatch, T> binding) {
         if (values.isEmpty()) {
             return;
         }
@@ -112,7 +115,7 @@ final class RowWriter {
                 batch.bind("epoch", epoch);
                 binding.accept(batch, value);
                 batch.add();
-                if (batch.size() == ROWS_AT_ONCE) {
+                if (batch.size() == BATCH_ROWS_MAX) {
                     batch.execute();
                 }
             }
@@ -126,7 +129,7 @@ final class RowWriter {
     record AreaKey(String branch, String area) implements Comparable<AreaKey> {
 
         static AreaKey of(Seat seat) {
-            return new AreaKey(Cells.text(seat.branch()), Cells.text(seat.area()));
+            return new AreaKey(SqlValues.sanitize(seat.branch()), SqlValues.sanitize(seat.area()));
         }
 
         @Override

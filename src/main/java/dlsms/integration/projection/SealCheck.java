@@ -10,66 +10,66 @@ import org.jdbi.v3.core.Handle;
 final class SealCheck {
 
     /** The number of newest rows checked by default, which takes a few seconds. */
-    private static final long ROWS_DEFAULT = 1_000_000;
+    private static final long DEFAULT_ROWS = 1_000_000;
 
-    private static final int ROWS_AT_ONCE = 1_000;
+    private static final int FETCH_SIZE = 1_000;
 
-    private static final String SEALED = "SELECT number, seal, " + AuditSeal.COLUMNS + """
+    private static final String SELECT_SEALED = "SELECT number, seal, " + AuditSealer.COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number > :after ORDER BY number""";
 
-    private static final String UNSEALED = """
+    private static final String SELECT_UNSEALED = """
             SELECT log_index, ordinal FROM projection.audit_log
             WHERE cluster = :cluster AND log_index > :after AND number IS NULL ORDER BY log_index, ordinal""";
 
     private final Handle handle;
     private final int cluster;
-    private final AuditSeal seal;
-    private final Consumer<String> differs;
+    private final AuditSealer seal;
+    private final Consumer<String> onDifference;
 
-    private long last;
+    private long lastNumber;
     private long firstIndex;
-    private long rows;
+    private long rowsChecked;
 
-    SealCheck(Handle handle, int cluster, AuditSeal seal, Consumer<String> differs) {
+    SealCheck(Handle handle, int cluster, AuditSealer seal, Consumer<String> onDifference) {
         this.handle = handle;
         this.cluster = cluster;
         this.seal = seal;
-        this.differs = differs;
+        this.onDifference = onDifference;
     }
 
-    private record Row(long number, long index, int ordinal, boolean isSound) {}
+    private record Row(long number, long index, int ordinal, boolean isIntact) {}
 
     /** @return the number of rows checked */
-    long run(boolean whole) {
-        last = whole ? 0 : Math.max(0, AuditSeals.newest(handle, cluster) - ROWS_DEFAULT);
-        handle.createQuery(SEALED)
+    long run(boolean wholeHistory) {
+        lastNumber = wholeHistory ? 0 : Math.max(0, AuditSealWriter.readLastNumber(handle, cluster) - DEFAULT_ROWS);
+        handle.createQuery(SELECT_SEALED)
                 .bind("cluster", cluster)
-                .bind("after", last)
-                .setFetchSize(ROWS_AT_ONCE)
+                .bind("after", lastNumber)
+                .setFetchSize(FETCH_SIZE)
                 .map((row, context) -> new Row(
-                        row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), seal.isSound(row)))
+                        row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), seal.isIntact(row)))
                 .useStream(found -> found.forEach(this::checkRow));
         // The cluster seals every row after the first sealed one, so a later unsealed row came from elsewhere.
-        handle.createQuery(UNSEALED)
+        handle.createQuery(SELECT_UNSEALED)
                 .bind("cluster", cluster)
                 .bind("after", firstIndex)
-                .setFetchSize(ROWS_AT_ONCE)
+                .setFetchSize(FETCH_SIZE)
                 .map((row, context) -> row.getLong(1) + "/" + row.getInt(2))
-                .useStream(found ->
-                        found.forEach(place -> differs.accept("audit_log " + place + ": not written by the cluster")));
-        return rows;
+                .useStream(found -> found.forEach(
+                        location -> onDifference.accept("audit_log " + location + ": not written by the cluster")));
+        return rowsChecked;
     }
 
     private void checkRow(Row row) {
-        rows++;
+        rowsChecked++;
         firstIndex = firstIndex == 0 ? row.index() : firstIndex;
-        String place = "audit_log " + row.index() + "/" + row.ordinal();
-        if (row.number() > last + 1) {
-            differs.accept(place + ": missing before it: " + (row.number() - last - 1));
+        String location = "audit_log " + row.index() + "/" + row.ordinal();
+        if (row.number() > lastNumber + 1) {
+            onDifference.accept(location + ": missing before it: " + (row.number() - lastNumber - 1));
         }
-        if (!row.isSound()) {
-            differs.accept(place + ": changed since it was written");
+        if (!row.isIntact()) {
+            onDifference.accept(location + ": changed since it was written");
         }
-        last = row.number();
+        lastNumber = row.number();
     }
 }

@@ -5,7 +5,7 @@ final class Superseded extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    Superseded(String why) {
-        super(why);
+    Superseded(String message) {
+        super(message);
     }
 }

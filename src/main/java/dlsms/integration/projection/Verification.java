@@ -18,58 +18,58 @@ final class Verification {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /** The longest wait within a transaction. The server ends a session that is idle in a transaction for 5 s. */
-    private static final Duration WITHIN_TRANSACTION_MAX = Duration.ofSeconds(3);
+    private static final Duration IN_TRANSACTION_WAIT_MAX = Duration.ofSeconds(3);
 
-    private static final int ROWS_AT_ONCE = 1_000;
-    private static final int ENTRIES_AT_ONCE = 1_000;
-    private static final long BYTES_AT_ONCE = 4 << 20;
+    private static final int FETCH_SIZE = 1_000;
+    private static final int BATCH_ENTRIES_MAX = 1_000;
+    private static final long BATCH_BYTES_MAX = 4 << 20;
 
-    private final Source source;
+    private final ProjectionSource source;
     private final Database database;
-    private final long deadline;
+    private final long deadlineNanos;
     private final boolean wholeHistory;
     private final List<String> differences = new ArrayList<>();
-    private long more;
-    private long rows;
+    private long omittedDifferences;
+    private long rowsChecked;
 
     /**
-     * @param patience how long to wait for PostgreSQL and the state to catch up with each other
+     * @param timeout how long to wait for PostgreSQL and the state to catch up with each other
      * @param wholeHistory true to check the seals of the whole audit log, false for its newest rows only
      */
-    Verification(Source source, Database database, Duration patience, boolean wholeHistory) {
+    Verification(ProjectionSource source, Database database, Duration timeout, boolean wholeHistory) {
         this.wholeHistory = wholeHistory;
         this.source = source;
         this.database = database;
-        this.deadline = System.nanoTime() + patience.toNanos();
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
 
     /** @throws IllegalStateException if no comparison is possible; the message says why */
     VerificationReport run() {
-        try (ConsistentView moment = source.moments().get()) {
-            long from = moment.applied().position().index();
-            awaitState(awaitPosition(moment, from), deadline);
-            var expected = new Expected(moment);
-            return database.atOneMoment(handle -> compare(handle, expected, from));
+        try (ConsistentView snapshot = source.snapshots().get()) {
+            long from = snapshot.applied().position().index();
+            awaitState(awaitPosition(snapshot, from), deadlineNanos);
+            var expected = new ExpectedRows(snapshot);
+            return database.inSnapshot(handle -> compare(handle, expected, from));
         }
     }
 
-    private long awaitPosition(ConsistentView moment, long index) {
+    private long awaitPosition(ConsistentView snapshot, long index) {
         String cluster =
-                moment.cluster().orElseThrow(() -> new IllegalStateException("the cluster is not founded yet"));
-        Position position = position(cluster);
-        while (position.applied() < index || position.rebuildWanted()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("PostgreSQL is at " + position.applied() + ", the state at " + index
-                        + (position.rebuildWanted() ? ", and a rebuild is to be done" : ""));
+                snapshot.clusterId().orElseThrow(() -> new IllegalStateException("the cluster is not founded yet"));
+        ProjectionPosition position = position(cluster);
+        while (position.appliedIndex() < index || position.isRebuildRequested()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new IllegalStateException("PostgreSQL is at " + position.appliedIndex() + ", the state at "
+                        + index + (position.isRebuildRequested() ? ", and a rebuild is to be done" : ""));
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             position = position(cluster);
         }
-        return position.applied();
+        return position.appliedIndex();
     }
 
-    private Position position(String cluster) {
-        Position position = database.inTransaction(Positions::read)
+    private ProjectionPosition position(String cluster) {
+        ProjectionPosition position = database.inTransaction(PositionTable::read)
                 .orElseThrow(() -> new IllegalStateException("nothing was projected yet"));
         if (!position.clusterId().equals(cluster)) {
             throw new IllegalStateException("the database holds the rows of cluster " + position.clusterId());
@@ -77,33 +77,34 @@ final class Verification {
         return position;
     }
 
-    private VerificationReport compare(Handle handle, Expected expected, long from) {
-        Position position = Positions.read(handle).orElseThrow();
-        overlay(expected, from, position.applied());
+    private VerificationReport compare(Handle handle, ExpectedRows expected, long from) {
+        ProjectionPosition position = PositionTable.read(handle).orElseThrow();
+        applyEvents(expected, from, position.appliedIndex());
         for (RecordTable table : RecordTable.ALL) {
-            compare(handle, table, position.epoch(), expected.of(table));
+            compare(handle, table, position.epoch(), expected.forTable(table));
         }
         compareAreas(handle, position.epoch(), expected.areas());
-        var histories = new HistoryCheck(handle, position, this::differs);
-        rows += histories.run(source.outbox());
-        source.seal()
-                .map(seal -> new SealCheck(handle, position.cluster(), seal, this::differs))
-                .ifPresent(check -> rows += check.run(wholeHistory));
-        return new VerificationReport(position.applied(), rows, List.copyOf(differences), more);
+        var historyCheck = new HistoryCheck(handle, position, this::addDifference);
+        rowsChecked += historyCheck.run(source.outbox());
+        source.sealer()
+                .map(seal -> new SealCheck(handle, position.cluster(), seal, this::addDifference))
+                .ifPresent(check -> rowsChecked += check.run(wholeHistory));
+        return new VerificationReport(
+                position.appliedIndex(), rowsChecked, List.copyOf(differences), omittedDifferences);
     }
 
-    private void overlay(Expected expected, long from, long to) {
+    private void applyEvents(ExpectedRows expected, long from, long to) {
         long at = from;
-        long until = System.nanoTime() + WITHIN_TRANSACTION_MAX.toNanos();
+        long until = System.nanoTime() + IN_TRANSACTION_WAIT_MAX.toNanos();
         while (at < to) {
-            Outbox.Batch batch = source.outbox().after(at, ENTRIES_AT_ONCE, BYTES_AT_ONCE);
+            Outbox.Batch batch = source.outbox().after(at, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
             if (batch.after() > at) {
                 throw new IllegalStateException("the outbox no longer has what has happened since; again, please");
             }
             List<OutboxEntry> entries = batch.entries().stream()
                     .filter(entry -> entry.position().index() <= to)
                     .toList();
-            expected.add(entries, from);
+            expected.apply(entries, from);
             at = Math.max(at, batch.through());
             if (at < to && batch.entries().isEmpty()) {
                 awaitState(to, until);
@@ -112,29 +113,29 @@ final class Verification {
     }
 
     private void awaitState(long index, long until) {
-        while (source.applied().getAsLong() < index) {
+        while (source.appliedIndex().getAsLong() < index) {
             if (System.nanoTime() - until > 0) {
                 throw new IllegalStateException("PostgreSQL is at " + index + ", this node only at "
-                        + source.applied().getAsLong());
+                        + source.appliedIndex().getAsLong());
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
     private void compare(Handle handle, RecordTable table, long epoch, RowFingerprints expected) {
-        handle.createQuery(table.query())
+        handle.createQuery(table.selectSql())
                 .bind("epoch", epoch)
-                .setFetchSize(ROWS_AT_ONCE)
-                .map((row, context) -> new Row(row.getInt("id"), table.text(row)))
+                .setFetchSize(FETCH_SIZE)
+                .map((row, context) -> new Row(row.getInt("id"), table.formatRow(row)))
                 .useStream(found -> found.forEach(row -> {
-                    rows++;
-                    if (!expected.take(row.id(), row.text())) {
-                        differs(table.title() + " " + row.id() + ": not as in the state: " + row.text());
+                    rowsChecked++;
+                    if (!expected.removeAndCompare(row.id(), row.text())) {
+                        addDifference(table.tableName() + " " + row.id() + ": not as in the state: " + row.text());
                     }
                 }));
-        List<Integer> missing = expected.left(VerificationReport.DIFFERENCES_MAX);
-        missing.forEach(id -> differs(table.title() + " " + id + ": missing"));
-        more += expected.size() - missing.size();
+        List<Integer> missing = expected.remainingIds(VerificationReport.DIFFERENCES_MAX);
+        missing.forEach(id -> addDifference(table.tableName() + " " + id + ": missing"));
+        omittedDifferences += expected.size() - missing.size();
     }
 
     private record Row(int id, String text) {}
@@ -146,27 +147,27 @@ final class Verification {
         handle.createQuery("SELECT branch FROM projection.branches WHERE epoch = :epoch")
                 .bind("epoch", epoch)
                 .mapTo(String.class)
-                .forEach(branch -> take("branches", branches, branch));
+                .forEach(branch -> checkExpected("branches", branches, branch));
         handle.createQuery("SELECT branch, area FROM projection.areas WHERE epoch = :epoch")
                 .bind("epoch", epoch)
                 .map((row, context) -> new RowWriter.AreaKey(row.getString("branch"), row.getString("area")))
-                .forEach(place -> take("areas", areas, place));
-        branches.forEach(branch -> differs("branches " + branch + ": missing"));
-        areas.forEach(place -> differs("areas " + place + ": missing"));
+                .forEach(place -> checkExpected("areas", areas, place));
+        branches.forEach(branch -> addDifference("branches " + branch + ": missing"));
+        areas.forEach(place -> addDifference("areas " + place + ": missing"));
     }
 
-    private <T> void take(String table, TreeSet<T> expected, T found) {
-        rows++;
+    private <T> void checkExpected(String table, TreeSet<T> expected, T found) {
+        rowsChecked++;
         if (!expected.remove(found)) {
-            differs(table + " " + found + ": not in the state");
+            addDifference(table + " " + found + ": not in the state");
         }
     }
 
-    private void differs(String what) {
+    private void addDifference(String difference) {
         if (differences.size() < VerificationReport.DIFFERENCES_MAX) {
-            differences.add(what);
+            differences.add(difference);
         } else {
-            more++;
+            omittedDifferences++;
         }
     }
 }

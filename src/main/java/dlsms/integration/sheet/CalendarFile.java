@@ -26,7 +26,7 @@ public final class CalendarFile {
     /** The suggested refresh interval. Most phones refresh less often. */
     private static final String REFRESH_INTERVAL = "PT60M";
 
-    private static final int REVISION_MILLIS = 20;
+    private static final int MILLIS_PER_REVISION = 20;
 
     /** The longest line that RFC 5545 allows, without its line break. */
     private static final int LINE_OCTETS_MAX = 75;
@@ -49,7 +49,7 @@ public final class CalendarFile {
             Instant start,
             Instant end,
             String title,
-            String place,
+            String location,
             boolean isTentative,
             String link,
             String language,
@@ -70,7 +70,7 @@ public final class CalendarFile {
     }
 
     /** Returns the UID of a stay that began below level 3. It is unique only within one installation. */
-    public static String idOfReservation(int number) {
+    public static String legacyReservationUid(int number) {
         return "reservation-" + number + "@dlsms";
     }
 
@@ -79,7 +79,7 @@ public final class CalendarFile {
      * common counter. The value range covers a reservation's maximum lifetime.
      */
     public static int revision(Instant created, Instant changed) {
-        long age = Duration.between(created, changed).toMillis() / REVISION_MILLIS;
+        long age = Duration.between(created, changed).toMillis() / MILLIS_PER_REVISION;
         return Math.clamp(age, 0, Integer.MAX_VALUE);
     }
 
@@ -97,10 +97,10 @@ public final class CalendarFile {
         calendar.addExperimentalProperty("REFRESH-INTERVAL", ICalDataType.DURATION, REFRESH_INTERVAL);
         calendar.setExperimentalProperty("X-PUBLISHED-TTL", REFRESH_INTERVAL);
         if (events.isEmpty()) {
-            calendar.addComponent(utc());
+            calendar.addComponent(utcTimeZone());
         }
-        events.forEach(event -> calendar.addEvent(entry(event, now)));
-        return bytes(calendar);
+        events.forEach(event -> calendar.addEvent(toVEvent(event, now)));
+        return serialize(calendar);
     }
 
     /**
@@ -111,12 +111,12 @@ public final class CalendarFile {
      * @param attendee the user's email address; no reply is requested
      */
     public static byte[] invitation(Event event, Instant now, String organizer, String attendee) {
-        VEvent entry = entry(event, now);
+        VEvent component = toVEvent(event, now);
         var person = new Attendee(null, attendee);
         person.setParticipationStatus(ParticipationStatus.ACCEPTED);
         person.setRsvp(false);
-        entry.addAttendee(person);
-        return scheduled("REQUEST", entry, organizer);
+        component.addAttendee(person);
+        return schedulingMessage("REQUEST", component, organizer);
     }
 
     /**
@@ -124,44 +124,44 @@ public final class CalendarFile {
      * #invitation}.
      */
     public static byte[] cancellation(Event event, Instant now, String organizer, String attendee) {
-        VEvent entry = entry(event, now);
-        entry.setStatus(Status.cancelled());
-        entry.addAttendee(new Attendee(null, attendee));
-        return scheduled("CANCEL", entry, organizer);
+        VEvent component = toVEvent(event, now);
+        component.setStatus(Status.cancelled());
+        component.addAttendee(new Attendee(null, attendee));
+        return schedulingMessage("CANCEL", component, organizer);
     }
 
-    private static byte[] scheduled(String method, VEvent entry, String organizer) {
+    private static byte[] schedulingMessage(String method, VEvent component, String organizer) {
         var calendar = new ICalendar();
         calendar.setMethod(method);
-        entry.setOrganizer(new Organizer(null, organizer));
-        calendar.addEvent(entry);
-        return bytes(calendar);
+        component.setOrganizer(new Organizer(null, organizer));
+        calendar.addEvent(component);
+        return serialize(calendar);
     }
 
-    private static VEvent entry(Event event, Instant now) {
-        var entry = new VEvent();
-        entry.setUid(event.id());
-        entry.setSequence(event.revision());
+    private static VEvent toVEvent(Event event, Instant now) {
+        var component = new VEvent();
+        component.setUid(event.id());
+        component.setSequence(event.revision());
         Date modified = Date.from(event.modified().orElse(now));
-        entry.setDateTimeStamp(modified);
-        entry.setLastModified(modified);
-        entry.setDateStart(Date.from(event.start()));
-        entry.setDateEnd(Date.from(event.end()));
-        entry.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
-        Summary title = entry.setSummary(event.title());
+        component.setDateTimeStamp(modified);
+        component.setLastModified(modified);
+        component.setDateStart(Date.from(event.start()));
+        component.setDateEnd(Date.from(event.end()));
+        component.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
+        Summary title = component.setSummary(event.title());
         if (!event.language().isEmpty()) {
             title.setLanguage(event.language());
         }
-        entry.setLocation(event.place());
+        component.setLocation(event.location());
         if (!event.link().isEmpty()) {
-            entry.setUrl(event.link());
-            entry.setDescription(event.link()); // for calendar apps that don't show the URL property
+            component.setUrl(event.link());
+            component.setDescription(event.link()); // for calendar apps that don't show the URL property
         }
-        return entry;
+        return component;
     }
 
     /** A calendar needs at least one component (RFC 5545, 3.6), and apps show nothing for a time zone. */
-    private static RawComponent utc() {
+    private static RawComponent utcTimeZone() {
         var standard = new RawComponent("STANDARD");
         standard.addExperimentalProperty("DTSTART", "19700101T000000");
         standard.addExperimentalProperty("TZOFFSETFROM", "+0000");
@@ -173,12 +173,12 @@ public final class CalendarFile {
     }
 
     /** Folds long lines between characters. biweekly would count characters instead of octets. */
-    private static byte[] bytes(ICalendar calendar) {
+    private static byte[] serialize(ICalendar calendar) {
         var file = new ByteArrayOutputStream();
         Biweekly.write(calendar).foldLines(false).go().lines().forEach(line -> {
             int octets = 0;
-            for (int point : line.codePoints().toArray()) {
-                byte[] character = Character.toString(point).getBytes(StandardCharsets.UTF_8);
+            for (int codePoint : line.codePoints().toArray()) {
+                byte[] character = Character.toString(codePoint).getBytes(StandardCharsets.UTF_8);
                 if (octets + character.length > LINE_OCTETS_MAX) {
                     file.writeBytes(new byte[] {'\r', '\n', ' '});
                     octets = 1;

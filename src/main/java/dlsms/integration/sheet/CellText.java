@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 /** Normalizes cell text when reading, and escapes it against formula injection when writing. */
 final class CellText {
 
-    private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
 
     /** Matches meaningless invisible characters. Letter and emoji joiners are excluded. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\x{ad}\\x{200b}\\x{2060}\\x{feff}]");
 
     /** Matches {@code ="..."}, which some programs write so that spreadsheets don't treat an ID as a number. */
-    private static final Pattern AS_TEXT = Pattern.compile("=\"(.*)\"");
+    private static final Pattern TEXT_FORMULA = Pattern.compile("=\"(.*)\"");
 
     /** Matches text that a spreadsheet would treat as a formula, with or without escaping apostrophes in front. */
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@].*", Pattern.DOTALL);
@@ -22,23 +22,23 @@ final class CellText {
      * Matches a separator that is followed by the start of a formula. A spreadsheet that expects a different separator,
      * as in Germany, would split the text there and evaluate the second part.
      */
-    private static final Pattern FORMULA_INSIDE = Pattern.compile("([;,\\t|]\\s*)(?=[=+\\-@])");
+    private static final Pattern EMBEDDED_FORMULA = Pattern.compile("([;,\\t|]\\s*)(?=[=+\\-@])");
 
     /** An invisible character that breaks up a formula. It is removed when reading. */
     private static final String WORD_JOINER = "\u2060";
 
     /** The Unicode replacement character, which marks bytes that could not be decoded. */
-    static final char BROKEN = '\ufffd';
+    static final char REPLACEMENT_CHARACTER = '\ufffd';
 
     /** Matches more combining marks in a row than any language uses (Unicode Standard Annex 15, section 13). */
-    private static final Pattern MARK_RUN = Pattern.compile("[\\p{M}\\x{ff9e}\\x{ff9f}]{31}");
+    private static final Pattern COMBINING_MARK_RUN = Pattern.compile("[\\p{M}\\x{ff9e}\\x{ff9f}]{31}");
 
     /** Matches the escapes of PHP's {@code htmlspecialchars}, which may have been applied more than once. */
     private static final Pattern HTML_ESCAPE = Pattern.compile("&(?:amp;){0,2}(amp|lt|gt|quot|apos|#0?39|#x27);");
 
     private CellText() {}
 
-    static String withoutHtmlEscapes(String cell) {
+    static String unescapeHtml(String cell) {
         if (cell.indexOf('&') < 0) {
             return cell;
         }
@@ -52,14 +52,13 @@ final class CellText {
     }
 
     /** Returns a cell's text with whitespace normalized and with invisible characters and formula escapes removed. */
-    static String read(String cell) {
+    static String clean(String cell) {
         if (isPlain(cell)) {
             return cell;
         }
-        String visible =
-                INVISIBLE.matcher(normalized(cell, Normalizer.Form.NFC)).replaceAll("");
-        String text = BLANKS.matcher(visible).replaceAll(" ").strip();
-        Matcher quoted = AS_TEXT.matcher(text);
+        String visible = INVISIBLE.matcher(normalize(cell, Normalizer.Form.NFC)).replaceAll("");
+        String text = WHITESPACE.matcher(visible).replaceAll(" ").strip();
+        Matcher quoted = TEXT_FORMULA.matcher(text);
         if (quoted.matches()) {
             return quoted.group(1).strip();
         }
@@ -90,13 +89,13 @@ final class CellText {
     }
 
     /** Normalizes the text, unless it has a long run of combining marks, which would take quadratic time to sort. */
-    static String normalized(String text, Normalizer.Form form) {
-        return MARK_RUN.matcher(text).find() ? text : Normalizer.normalize(text, form);
+    static String normalize(String text, Normalizer.Form form) {
+        return COMBINING_MARK_RUN.matcher(text).find() ? text : Normalizer.normalize(text, form);
     }
 
-    /** Escapes a string so that spreadsheets don't evaluate it as a formula. {@link #read} reverses the escaping. */
-    static String written(String text) {
-        String safe = FORMULA_INSIDE.matcher(text).replaceAll("$1" + WORD_JOINER);
+    /** Escapes a string so that spreadsheets don't evaluate it as a formula. {@link #clean} reverses the escaping. */
+    static String escape(String text) {
+        String safe = EMBEDDED_FORMULA.matcher(text).replaceAll("$1" + WORD_JOINER);
         return FORMULA.matcher(safe).matches() ? "'" + safe : safe;
     }
 }

@@ -12,22 +12,22 @@ import java.util.stream.Stream;
  *
  * @param name the column's name in import reports
  * @param titles the accepted titles, ignoring case, whitespace and punctuation
- * @param vague fallback titles that apply only if none of {@code titles} is present
+ * @param fallbackTitles fallback titles that apply only if none of {@code titles} is present
  * @param isIgnoredIfAmbiguous whether the column is ignored if several titles match it, instead of refusing the table
  */
 public record Column(
-        String name, Set<String> titles, Set<String> vague, boolean isIgnoredIfAmbiguous, Content content) {
+        String name, Set<String> titles, Set<String> fallbackTitles, boolean isIgnoredIfAmbiguous, Content content) {
 
     /** What the cells hold, as far as it matters for reading a file. */
     public enum Content {
         /** IDs, labels and opening times, which are read as their number format shows them. */
         AS_SHOWN,
-        /** Dates, which are checked for {@link HalfConvertedDates}. */
+        /** Dates, which are checked for {@link SwappedDateDetector}. */
         DATES,
         OTHER
     }
 
-    private static final Pattern MARKS = Pattern.compile("[^\\p{L}\\p{N}]");
+    private static final Pattern NON_ALPHANUMERIC = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /** Creates a column whose name is also one of its titles. */
     public static Column of(String name, String... others) {
@@ -36,37 +36,38 @@ public record Column(
     }
 
     /** Creates a column whose name is not one of its titles, because files use that title for other things too. */
-    public static Column titledOnly(String name, String... titles) {
+    public static Column withTitlesOnly(String name, String... titles) {
         return new Column(name, keys(Stream.of(titles)), Set.of(), false, Content.OTHER);
     }
 
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
-    public Column orElse(String... others) {
+    public Column withFallbackTitles(String... others) {
         return new Column(name, titles, keys(Stream.of(others)), isIgnoredIfAmbiguous, content);
     }
 
     /** Returns a copy for a table in which released versions ignore this column, so that their files stay valid. */
     public Column ignoredIfAmbiguous() {
-        return new Column(name, titles, vague, true, content);
+        return new Column(name, titles, fallbackTitles, true, content);
     }
 
     /** Returns a copy whose cells are read {@link Content#AS_SHOWN}. */
     public Column asShown() {
-        return new Column(name, titles, vague, isIgnoredIfAmbiguous, Content.AS_SHOWN);
+        return new Column(name, titles, fallbackTitles, isIgnoredIfAmbiguous, Content.AS_SHOWN);
     }
 
     /** Returns a copy whose cells hold {@link Content#DATES}. */
-    public Column dates() {
-        return new Column(name, titles, vague, isIgnoredIfAmbiguous, Content.DATES);
+    public Column asDates() {
+        return new Column(name, titles, fallbackTitles, isIgnoredIfAmbiguous, Content.DATES);
     }
 
     private static Set<String> keys(Stream<String> titles) {
         return titles.map(Column::key).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns a title in the form that {@link #titles} and {@link #vague} contain. */
+    /** Returns a title in the form that {@link #titles} and {@link #fallbackTitles} contain. */
     public static String key(String title) {
-        return MARKS.matcher(CellText.normalized(title, Normalizer.Form.NFKC))
+        return NON_ALPHANUMERIC
+                .matcher(CellText.normalize(title, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }

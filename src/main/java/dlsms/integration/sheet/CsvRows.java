@@ -51,14 +51,14 @@ final class CsvRows implements RawRows {
     /** Returns one way to read the file for each possible separator. */
     static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
         // A file of skipped rows is UTF-8, and may be imported with the options of its original.
-        TextFile text = encoding.isEmpty() || TextFile.hasUtf8Mark(file)
-                ? TextFile.of(file)
+        TextFile text = encoding.isEmpty() || TextFile.hasUtf8Bom(file)
+                ? TextFile.detect(file)
                 : new TextFile(file, encoding.get());
-        List<String> examples = encoding.isEmpty() ? text.examples() : List.of();
+        List<String> examples = encoding.isEmpty() ? text.sampleWords() : List.of();
         String remark = examples.isEmpty()
                 ? ""
                 : " (a guess: if '" + String.join("', '", examples) + "' has wrong letters, save the file as .xlsx)";
-        Matcher declared = SEPARATOR_LINE.matcher(start(text, SEPARATOR_LINE_CHARS_MAX));
+        Matcher declared = SEPARATOR_LINE.matcher(readPrefix(text, SEPARATOR_LINE_CHARS_MAX));
         return declared.lookingAt()
                 ? List.of(new CsvRows(text, remark, declared.group(1).charAt(0), declared.end(), budget))
                 : SEPARATORS.stream()
@@ -66,7 +66,7 @@ final class CsvRows implements RawRows {
                         .toList();
     }
 
-    private static String start(TextFile text, int charsMax) throws IOException {
+    private static String readPrefix(TextFile text, int charsMax) throws IOException {
         char[] start = new char[charsMax];
         return new String(start, 0, Math.max(0, text.open().read(start)));
     }
@@ -85,22 +85,23 @@ final class CsvRows implements RawRows {
                 .setIgnoreEmptyLines(false)
                 .setIgnoreSurroundingSpaces(true)
                 .get();
-        var reader = new TokenReader(text.open(), FileLimit.ROW_CHARS);
+        var reader = new TokenLimitReader(text.open(), FileLimit.ROW_CHARS);
         reader.skip(separatorLineChars);
         int number = separatorLineChars == 0 ? 1 : 2;
-        Matcher unclosed = UNCLOSED_HEADER.matcher(start(text, UNCLOSED_HEADER_CHARS_MAX));
+        Matcher unclosed = UNCLOSED_HEADER.matcher(readPrefix(text, UNCLOSED_HEADER_CHARS_MAX));
         if (separator == ',' && unclosed.lookingAt()) {
             reader.skip(unclosed.end());
-            if (!visitor.test(row(number++, List.of(unclosed.group(1).split("\",\"")), false))) {
+            if (!visitor.test(buildRow(number++, List.of(unclosed.group(1).split("\",\"")), false))) {
                 return Optional.empty();
             }
         }
-        boolean canSplitTexts = separator == ',' || separator == ';';
+        boolean separatorCanSplitText = separator == ',' || separator == ';';
         try (var parser =
                 CSVParser.builder().setReader(reader).setFormat(format).get()) {
             Iterator<CSVRecord> records = parser.iterator();
             while (records.hasNext()
-                    && visitor.test(row(number, Arrays.asList(records.next().values()), canSplitTexts))) {
+                    && visitor.test(
+                            buildRow(number, Arrays.asList(records.next().values()), separatorCanSplitText))) {
                 reader.startToken();
                 number += 1;
             }
@@ -115,11 +116,11 @@ final class CsvRows implements RawRows {
         }
     }
 
-    private Row row(int number, List<String> cells, boolean countsFields) {
+    private Row buildRow(int number, List<String> cells, boolean countsFields) {
         var row = new RowBuilder(budget);
-        for (int place = 0; place < cells.size(); place++) {
-            FileLimit.CELL_CHARS.check(cells.get(place).length());
-            row.set(place, CellText.read(cells.get(place)));
+        for (int index = 0; index < cells.size(); index++) {
+            FileLimit.CELL_CHARS.check(cells.get(index).length());
+            row.set(index, CellText.clean(cells.get(index)));
         }
         return row.build(number, false, countsFields ? cells.size() : 0);
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Names of weekdays and months in English, German and Chinese, with common abbreviations. {@link ForeignDates} has
+ * Names of weekdays and months in English, German and Chinese, with common abbreviations. {@link DateTranslator} has
  * the other languages.
  */
 final class DayNames {
@@ -42,29 +42,29 @@ final class DayNames {
             "december dec dezember dez");
 
     /** A regular expression for the name of a month. */
-    static final String MONTH =
+    static final String MONTH_REGEX =
             "(?:" + MONTHS.keySet().stream().sorted(DayNames::longestFirst).collect(Collectors.joining("|")) + ")";
 
     /**
      * A regular expression for a weekday next to a date. Single characters are excluded, because they have other
      * meanings in a date.
      */
-    private static final String WEEKDAY = "(?:"
+    private static final String WEEKDAY_REGEX = "(?:"
             + WEEKDAYS.keySet().stream()
                     .filter(name -> name.length() > 1)
                     .sorted(DayNames::longestFirst)
                     .collect(Collectors.joining("|"))
             + ")";
 
-    private static final Pattern BESIDE_A_DATE = Pattern.compile(
-            "^(" + WEEKDAY + ")(?:[.,]\\s*|\\s+|(?=[0-9]))(?=.*[0-9])|(?<=[0-9日])[\\s,]*[(（]?\\s*(" + WEEKDAY
-                    + ")\\.?\\s*[)）]?$",
+    private static final Pattern ADJACENT_WEEKDAY = Pattern.compile(
+            "^(" + WEEKDAY_REGEX + ")(?:[.,]\\s*|\\s+|(?=[0-9]))(?=.*[0-9])|(?<=[0-9日])[\\s,]*[(（]?\\s*("
+                    + WEEKDAY_REGEX + ")\\.?\\s*[)）]?$",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
     private DayNames() {}
 
     /** A date string split into the date itself and its weekday, if any. */
-    record Split(String date, Optional<DayOfWeek> weekday) {}
+    record DateAndWeekday(String date, Optional<DayOfWeek> weekday) {}
 
     private static int longestFirst(String one, String other) {
         return other.length() - one.length();
@@ -81,26 +81,27 @@ final class DayNames {
     }
 
     /** Parses the name of a weekday. Returns empty if the name is unknown. */
-    static Optional<DayOfWeek> weekday(String typed) {
-        return Optional.ofNullable(WEEKDAYS.get(key(typed))).or(() -> ForeignDates.weekday(typed.strip()));
+    static Optional<DayOfWeek> parseWeekday(String text) {
+        return Optional.ofNullable(WEEKDAYS.get(key(text))).or(() -> DateTranslator.parseWeekday(text.strip()));
     }
 
     /** Parses the name of a month. Returns empty if the name is unknown. */
-    static Optional<Month> month(String typed) {
-        return Optional.ofNullable(MONTHS.get(key(typed)));
+    static Optional<Month> parseMonth(String text) {
+        return Optional.ofNullable(MONTHS.get(key(text)));
     }
 
-    private static String key(String typed) {
-        return typed.strip().replaceAll("\\.$", "").toLowerCase(Locale.ROOT);
+    private static String key(String text) {
+        return text.strip().replaceAll("\\.$", "").toLowerCase(Locale.ROOT);
     }
 
     /** Splits off a weekday that precedes or follows a date. */
-    static Split split(String typed) {
-        var found = BESIDE_A_DATE.matcher(typed);
+    static DateAndWeekday splitWeekday(String text) {
+        var found = ADJACENT_WEEKDAY.matcher(text);
         if (!found.find()) {
-            return new Split(typed, Optional.empty());
+            return new DateAndWeekday(text, Optional.empty());
         }
         String name = found.group(1) == null ? found.group(2) : found.group(1);
-        return new Split((typed.substring(0, found.start()) + typed.substring(found.end())).strip(), weekday(name));
+        return new DateAndWeekday(
+                (text.substring(0, found.start()) + text.substring(found.end())).strip(), parseWeekday(name));
     }
 }

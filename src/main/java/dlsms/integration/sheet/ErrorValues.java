@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class ErrorValues {
 
     /** The phrase that follows the quoted cell in an error message. */
-    public static final String PROBLEM =
+    public static final String ERROR_MESSAGE =
             "is what a spreadsheet shows instead of the text: widen the column, or correct its formula";
 
     private static final Pattern ERROR = Pattern.compile(String.join(

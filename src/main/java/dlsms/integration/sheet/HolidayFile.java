@@ -46,7 +46,7 @@ public final class HolidayFile {
         all.forEach(event -> value(event.entry().getRecurrenceId())
                 .ifPresent(date -> exceptions
                         .computeIfAbsent(event.id(), id -> new TreeSet<>())
-                        .add(WholeDays.day(date, window.zone()))));
+                        .add(WholeDays.toDate(date, window.zone()))));
     }
 
     private record Event(VEvent entry, boolean isCalledOff) {
@@ -120,7 +120,7 @@ public final class HolidayFile {
         }
         try {
             FileLimit.CALENDAR_BYTES.check(file.length);
-            return read(TextFile.of(file), window, new ReadBudget());
+            return read(TextFile.detect(file), window, new ReadBudget());
         } catch (FileLimit.Exceeded e) {
             return new Unreadable(e.getMessage());
         } catch (TextFile.UnknownEncoding e) {
@@ -133,7 +133,7 @@ public final class HolidayFile {
     }
 
     private static Read read(TextFile file, Window window, ReadBudget budget) throws IOException {
-        var lines = new CalendarLines(file, budget);
+        var lines = new CalendarPrefilter(file, budget);
         String text = lines.text();
         if (text.isEmpty()) {
             return new Unreadable("this is no calendar file (.ics)");
@@ -160,7 +160,7 @@ public final class HolidayFile {
         var interruptible = new StringReader(text) {
             @Override
             public int read() throws IOException {
-                ReadBudget.stopIfInterrupted();
+                ReadBudget.throwIfInterrupted();
                 return super.read();
             }
         };
@@ -191,7 +191,7 @@ public final class HolidayFile {
     }
 
     private boolean supersedes(Event other, Event event) {
-        budget.spend(FileLimit.CALENDAR_STEPS, 1);
+        budget.consume(FileLimit.CALENDAR_STEPS, 1);
         return other.replaces(event) || other.callsOff(event);
     }
 
@@ -224,7 +224,7 @@ public final class HolidayFile {
 
     private Stream<Day> days(VEvent event, WholeDays whole) {
         String title = value(event.getSummary())
-                .map(text -> CellText.read(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
+                .map(text -> CellText.clean(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
         HolidayGuess guess =
                 HolidayGuess.of(event, title, whole.count(), source).at(place, title, source);
@@ -232,7 +232,7 @@ public final class HolidayFile {
             LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
             LocalDate until = begin.plusDays(whole.count());
             LocalDate end = until.isAfter(window.last()) ? window.last().plusDays(1) : until;
-            budget.spend(FileLimit.CALENDAR_STEPS, Math.max(0, end.toEpochDay() - from.toEpochDay()));
+            budget.consume(FileLimit.CALENDAR_STEPS, Math.max(0, end.toEpochDay() - from.toEpochDay()));
             Stream<LocalDate> dates = from.isBefore(end) ? from.datesUntil(end) : Stream.empty();
             return dates.map(date -> new Day(
                     date, title, whole.isPartial(ChronoUnit.DAYS.between(begin, date)) ? HolidayGuess.PARTIAL : guess));
@@ -253,11 +253,11 @@ public final class HolidayFile {
                 .forEach(added -> Stream.concat(
                                 added.getDates().stream(),
                                 added.getPeriods().stream().map(period -> period.getStartDate()))
-                        .forEach(date -> begins.add(WholeDays.day(date, window.zone()))));
+                        .forEach(date -> begins.add(WholeDays.toDate(date, window.zone()))));
         event.getExceptionRules().forEach(rule -> recurring.expand(rule.getValue(), first, begins::remove));
         event.getExceptionDates().stream()
                 .flatMap(dates -> dates.getValues().stream())
-                .forEach(date -> begins.remove(WholeDays.day(date, window.zone())));
+                .forEach(date -> begins.remove(WholeDays.toDate(date, window.zone())));
         if (event.getRecurrenceId() == null) {
             begins.removeAll(exceptions.getOrDefault(value(event.getUid()).orElse(""), Set.of()));
         }

@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class ImportableSize {
 
     /** An upper bound for a row's number and index in {@link PackedLines}. */
-    private static final int ROW_BYTES = 12;
+    private static final int ROW_OVERHEAD_BYTES = 12;
 
     private int rows;
     private long bytes;
@@ -16,7 +16,7 @@ public final class ImportableSize {
     /** Adds a row, and returns the refusal that an import would give if the table is now too large. */
     public Optional<String> add(List<String> cells) {
         rows += 1;
-        bytes += ROW_BYTES + String.join(",", cells).getBytes(StandardCharsets.UTF_8).length;
+        bytes += ROW_OVERHEAD_BYTES + String.join(",", cells).getBytes(StandardCharsets.UTF_8).length;
         if (rows > FileLimit.ROWS.max()) {
             return Optional.of(FileLimit.ROWS.refusal());
         }

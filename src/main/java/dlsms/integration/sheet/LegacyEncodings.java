@@ -108,8 +108,8 @@ final class LegacyEncodings {
             new Candidate("windows-1253", LegacyEncodings::isGreek),
             new Candidate("windows-31j", text -> hasCommonJapanese(text) || isJapanese(text)),
             new Candidate("EUC-JP", LegacyEncodings::hasCommonJapanese),
-            new Candidate("Big5", text -> isTraditional(text.file()) && isChinese(text)),
-            new Candidate("GB18030", text -> isChinese(text) && !lacksChineseXyz(text.file())),
+            new Candidate("Big5", text -> isTraditional(text.bytes()) && isChinese(text)),
+            new Candidate("GB18030", text -> isChinese(text) && !lacksChineseXyz(text.bytes())),
             new Candidate("windows-1250", text -> hasSigns(CENTRAL_EUROPEAN_SIGN, text)),
             new Candidate("windows-1254", text -> hasSigns(TURKISH_SIGN, text)));
 
@@ -119,15 +119,15 @@ final class LegacyEncodings {
     static Optional<TextFile> detect(byte[] file) {
         return CANDIDATES.stream()
                 .flatMap(each ->
-                        TextFile.strict(file, Charset.forName(each.charset())).filter(each.isPlausible()).stream())
+                        TextFile.tryDecode(file, Charset.forName(each.charset())).filter(each.isPlausible()).stream())
                 .findFirst()
-                .or(() -> Optional.of(new TextFile(file, WesternEncodings.of(file)))
+                .or(() -> Optional.of(new TextFile(file, WesternEncodings.detect(file)))
                         .filter(text -> !isGarbled(text)));
     }
 
     private static boolean isKorean(TextFile text) {
         return hasMany(COMMON_KOREAN, KOREAN_SYLLABLES_MIN, text)
-                && 10 * text.charsIn(HANGUL) > 9 * text.nonAsciiChars();
+                && 10 * text.countMatchedChars(HANGUL) > 9 * text.nonAsciiChars();
     }
 
     private static boolean hasCommonJapanese(TextFile text) {
@@ -137,7 +137,7 @@ final class LegacyEncodings {
     /** Any encoding of two bytes per character can give a common letter or two by chance, even in every row. */
     private static boolean hasMany(Pattern letters, int differentMin, TextFile text) {
         var found = new BitSet();
-        long count = text.sum(piece -> {
+        long count = text.sumOverChunks(piece -> {
             letters.matcher(piece).results().forEach(letter -> found.set(piece.charAt(letter.start())));
             return letters.matcher(piece).results().count();
         });
@@ -145,14 +145,14 @@ final class LegacyEncodings {
     }
 
     private static boolean isGreek(TextFile text) {
-        long inWords = text.charsIn(GREEK_WORD);
+        long inWords = text.countMatchedChars(GREEK_WORD);
         return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars() && hasDifferent(GREEK_WORD, text);
     }
 
     /** One word can match by chance, and a list of seats repeats it in every row. */
     private static boolean hasDifferent(Pattern words, TextFile text) {
         var found = new HashSet<String>();
-        text.sum(piece -> words.matcher(piece)
+        text.sumOverChunks(piece -> words.matcher(piece)
                 .results()
                 .takeWhile(word -> found.size() < 2)
                 .filter(word -> found.add(word.group()))
@@ -162,21 +162,21 @@ final class LegacyEncodings {
 
     /** Hebrew, Arabic and Greek also decode to Cyrillic words, but without capitals or to unpronounceable ones. */
     private static boolean isCyrillic(TextFile text) {
-        long inWords = text.charsIn(CYRILLIC_WORD);
+        long inWords = text.countMatchedChars(CYRILLIC_WORD);
         return inWords >= CYRILLIC_LETTERS_MIN
                 && 2 * inWords > text.nonAsciiChars()
-                && 3 * text.charsIn(UNPRONOUNCEABLE_WORD) < inWords
-                && (text.charsIn(CYRILLIC_NAME) > 0 || isLowerCaseCyrillic(text));
+                && 3 * text.countMatchedChars(UNPRONOUNCEABLE_WORD) < inWords
+                && (text.countMatchedChars(CYRILLIC_NAME) > 0 || isLowerCaseCyrillic(text));
     }
 
     private static boolean isLowerCaseCyrillic(TextFile text) {
-        return text.charsIn(CYRILLIC_LOWER_CASE) == text.nonAsciiChars()
-                && text.charsIn(NOT_HEBREW) > 0
-                && text.charsIn(UNPRONOUNCEABLE_WORD) == 0;
+        return text.countMatchedChars(CYRILLIC_LOWER_CASE) == text.nonAsciiChars()
+                && text.countMatchedChars(NOT_HEBREW) > 0
+                && text.countMatchedChars(UNPRONOUNCEABLE_WORD) == 0;
     }
 
     private static boolean isJapanese(TextFile text) {
-        long inWords = text.charsIn(JAPANESE_WORD);
+        long inWords = text.countMatchedChars(JAPANESE_WORD);
         return inWords >= JAPANESE_LETTERS_MIN && 4 * inWords > 3 * text.nonAsciiChars();
     }
 
@@ -199,8 +199,8 @@ final class LegacyEncodings {
     }
 
     private static boolean isChinese(TextFile text) {
-        long letters = text.charsIn(CHINESE_LETTER);
-        return letters > 0 && 2 * text.charsIn(CHINESE_WORD) > letters;
+        long letters = text.countMatchedChars(CHINESE_LETTER);
+        return letters > 0 && 2 * text.countMatchedChars(CHINESE_WORD) > letters;
     }
 
     /** Korean and Japanese also decode to Chinese words, but their common letters have only the lower first bytes. */
@@ -215,12 +215,12 @@ final class LegacyEncodings {
     }
 
     private static boolean hasSigns(Pattern sign, TextFile text) {
-        long signs = text.sum(piece -> sign.matcher(piece).results().count());
+        long signs = text.sumOverChunks(piece -> sign.matcher(piece).results().count());
         return signs * CHARS_PER_SIGN > text.nonAsciiChars();
     }
 
     private static boolean isGarbled(TextFile text) {
-        long garbled = text.charsIn(GARBLED_WORD);
+        long garbled = text.countMatchedChars(GARBLED_WORD);
         return garbled >= GARBLED_CHARS_MIN && 2 * garbled > text.nonAsciiChars();
     }
 }

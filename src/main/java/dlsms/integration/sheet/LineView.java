@@ -9,16 +9,16 @@ import java.util.function.IntFunction;
 final class LineView extends AbstractList<SheetFile.Line> implements RandomAccess {
 
     private final int size;
-    private final IntFunction<SheetFile.Line> line;
+    private final IntFunction<SheetFile.Line> lineFactory;
 
     LineView(int size, IntFunction<SheetFile.Line> line) {
         this.size = size;
-        this.line = line;
+        this.lineFactory = line;
     }
 
     @Override
     public SheetFile.Line get(int index) {
-        return line.apply(Objects.checkIndex(index, size));
+        return lineFactory.apply(Objects.checkIndex(index, size));
     }
 
     @Override

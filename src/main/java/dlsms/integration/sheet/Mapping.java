@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * The user's instructions for reading a table. They take precedence over a {@link ProductMapping} and the usual titles.
  *
  * @param columns maps titles in the file to column names; an empty name means that the column is ignored
- * @param fixed the values for all rows, by column name
+ * @param fixedValues the values for all rows, by column name
  */
-public record Mapping(Map<String, String> columns, Map<String, String> fixed, List<Word> words) {
+public record Mapping(Map<String, String> columns, Map<String, String> fixedValues, List<Word> words) {
 
     public static final Mapping NONE = new Mapping(Map.of(), Map.of(), List.of());
 
@@ -30,11 +30,11 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixed, Li
 
     /** Returns the refusal if the mapping exceeds a limit. */
     public Optional<String> exceededLimit() {
-        if (columns.size() + fixed.size() + words.size() > FileLimit.MAPPING_ENTRIES.max()) {
+        if (columns.size() + fixedValues.size() + words.size() > FileLimit.MAPPING_ENTRIES.max()) {
             return Optional.of(FileLimit.MAPPING_ENTRIES.refusal());
         }
         return Stream.concat(
-                        Stream.of(columns.keySet(), columns.values(), fixed.keySet(), fixed.values())
+                        Stream.of(columns.keySet(), columns.values(), fixedValues.keySet(), fixedValues.values())
                                 .flatMap(Collection::stream),
                         words.stream().flatMap(each -> Stream.of(each.column(), each.word(), each.meaning())))
                 .filter(text -> text.length() > FileLimit.MAPPING_CHARS.max())
@@ -44,13 +44,13 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixed, Li
 
     /** Returns the table with its words replaced and the fixed values added. Remove remark rows first. */
     public SheetFile.Table applyTo(SheetFile.Table table) {
-        if (fixed.isEmpty() && words.isEmpty() && table.product().isEmpty()) {
+        if (fixedValues.isEmpty() && words.isEmpty() && table.product().isEmpty()) {
             return table;
         }
-        BinaryOperator<String> meanings = meanings(table);
-        var values = new TreeMap<>(fixed);
-        values.replaceAll((column, value) -> CellText.read(value));
-        return table.edited(
+        BinaryOperator<String> meanings = wordTranslator(table);
+        var values = new TreeMap<>(fixedValues);
+        values.replaceAll((column, value) -> CellText.clean(value));
+        return table.withEditedCells(
                 Stream.concat(table.columns().stream(), values.keySet().stream())
                         .toList(),
                 table.titles(),
@@ -65,12 +65,12 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixed, Li
         Map<String, Set<String>> found = new LinkedHashMap<>();
         table.columns().forEach(column -> found.put(column, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
         for (int at = 0; at < table.lines().size() && !found.isEmpty(); at++) {
-            ReadBudget.stopIfInterrupted();
+            ReadBudget.throwIfInterrupted();
             Map<String, String> cells = table.lines().get(at).cells();
             found.forEach((column, values) -> values.add(cells.get(column)));
             found.values().removeIf(values -> values.size() > LISTED_WORDS_MAX);
         }
-        BinaryOperator<String> meanings = meanings(table);
+        BinaryOperator<String> meanings = wordTranslator(table);
         return found.keySet().stream()
                 .flatMap(column -> found.get(column).stream()
                         .filter(word -> word.length() <= FileLimit.MAPPING_CHARS.max())
@@ -79,14 +79,14 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixed, Li
     }
 
     /** Returns a function from a column's name and a cell's text to the text to read. */
-    private BinaryOperator<String> meanings(SheetFile.Table table) {
+    private BinaryOperator<String> wordTranslator(SheetFile.Table table) {
         Map<String, Map<String, String>> byColumn = new HashMap<>();
         words.forEach(
                 each -> byColumn.computeIfAbsent(each.column(), any -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
-                        .put(CellText.read(each.word()), CellText.read(each.meaning())));
+                        .put(CellText.clean(each.word()), CellText.clean(each.meaning())));
         return (column, cell) -> Optional.ofNullable(
                         byColumn.getOrDefault(column, Map.of()).get(cell))
-                .or(() -> table.product().map(product -> product.meaning(column, cell)))
+                .or(() -> table.product().map(product -> product.translate(column, cell)))
                 .orElse(cell);
     }
 }

@@ -22,30 +22,30 @@ final class NumberFormatCode {
     private static final Pattern CONDITION = Pattern.compile("\\[([<>=]{1,2})(-?[0-9]+(?:\\.[0-9]+)?)]");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}(?:\\.[0-9]{1,20})?");
     private static final Pattern UNSUPPORTED = Pattern.compile("%|[Ee][-+]");
-    private static final List<String> DIGITS = List.of("0", "#", "?");
+    private static final List<String> DIGIT_PLACEHOLDERS = List.of("0", "#", "?");
 
     /** The position of the section for zero in a code without conditions. */
     private static final int ZERO_SECTION = 2;
 
     private NumberFormatCode() {}
 
-    static String showText(String code, String text) {
+    static String formatText(String code, String text) {
         return sections(code).stream()
                 .filter(section -> Collections.frequency(section, "@") == 1)
                 .findFirst()
-                .map(section -> CellText.read(literals(section, text)))
+                .map(section -> CellText.clean(formatLiterals(section, text)))
                 .orElse(text);
     }
 
-    static String showNumber(String code, String plain) {
+    static String formatNumber(String code, String plain) {
         if (!NUMBER.matcher(plain).matches()) {
             return plain;
         }
         var number = new BigDecimal(plain);
-        return section(sections(code), number)
+        return selectSection(sections(code), number)
                 .filter(section -> section.stream().noneMatch(UNSUPPORTED.asMatchPredicate()))
                 .filter(section -> !(section.contains("/") && section.contains("?")))
-                .map(section -> CellText.read(show(section, number)))
+                .map(section -> CellText.clean(formatSection(section, number)))
                 .orElse(plain);
     }
 
@@ -62,7 +62,7 @@ final class NumberFormatCode {
         return sections;
     }
 
-    private static Optional<List<String>> section(List<List<String>> sections, BigDecimal number) {
+    private static Optional<List<String>> selectSection(List<List<String>> sections, BigDecimal number) {
         if (number.signum() == 0
                 && sections.size() > ZERO_SECTION
                 && sections.getFirst().stream().noneMatch(CONDITION.asMatchPredicate())) {
@@ -72,47 +72,52 @@ final class NumberFormatCode {
                 .filter(section -> section.stream()
                         .map(CONDITION::matcher)
                         .filter(Matcher::matches)
-                        .allMatch(condition -> holds(condition, number)))
+                        .allMatch(condition -> matchesCondition(condition, number)))
                 .findFirst();
     }
 
-    private static boolean holds(Matcher condition, BigDecimal number) {
+    private static boolean matchesCondition(Matcher condition, BigDecimal number) {
         int order = number.compareTo(new BigDecimal(condition.group(2)));
         return condition.group(1).contains(order < 0 ? "<" : order > 0 ? ">" : "=");
     }
 
-    private static String show(List<String> section, BigDecimal number) {
-        if (section.stream().noneMatch(DIGITS::contains)) {
-            return literals(section, number.toPlainString());
+    private static String formatSection(List<String> section, BigDecimal number) {
+        if (section.stream().noneMatch(DIGIT_PLACEHOLDERS::contains)) {
+            return formatLiterals(section, number.toPlainString());
         }
         int point = section.contains(".") ? section.indexOf(".") : section.size();
         List<String> decimals = section.subList(point, section.size());
         String[] digits = number.setScale(
-                        (int) decimals.stream().filter(DIGITS::contains).count(), RoundingMode.HALF_UP)
+                        (int) decimals.stream()
+                                .filter(DIGIT_PLACEHOLDERS::contains)
+                                .count(),
+                        RoundingMode.HALF_UP)
                 .toPlainString()
                 .split("\\.");
-        String whole = fill(section.subList(0, point).reversed(), reversed(digits[0].replaceFirst("^0$", "")), true);
-        return reversed(whole) + fill(decimals, digits.length == 1 ? "" : digits[1].replaceFirst("0+$", ""), false);
+        String whole = fillPlaceholders(
+                section.subList(0, point).reversed(), reversed(digits[0].replaceFirst("^0$", "")), true);
+        return reversed(whole)
+                + fillPlaceholders(decimals, digits.length == 1 ? "" : digits[1].replaceFirst("0+$", ""), false);
     }
 
     /** Puts digits into their placeholders, moving away from the decimal point. The last one takes all that remain. */
-    private static String fill(List<String> tokens, String digits, boolean isReversed) {
-        var shown = new StringBuilder();
-        long placeholders = tokens.stream().filter(DIGITS::contains).count();
+    private static String fillPlaceholders(List<String> tokens, String digits, boolean isReversed) {
+        var result = new StringBuilder();
+        long placeholders = tokens.stream().filter(DIGIT_PLACEHOLDERS::contains).count();
         int used = 0;
         for (String token : tokens) {
-            if (DIGITS.contains(token)) {
+            if (DIGIT_PLACEHOLDERS.contains(token)) {
                 if (used < digits.length()) {
-                    shown.append(digits, used, used + 1 == placeholders ? digits.length() : used + 1);
+                    result.append(digits, used, used + 1 == placeholders ? digits.length() : used + 1);
                 } else if (token.equals("0")) {
-                    shown.append('0');
+                    result.append('0');
                 }
                 used += 1;
             } else {
-                shown.append(isReversed ? reversed(literal(token)) : literal(token));
+                result.append(isReversed ? reversed(literal(token)) : literal(token));
             }
         }
-        return placeholders == 0 ? digits + shown : shown.toString();
+        return placeholders == 0 ? digits + result : result.toString();
     }
 
     private static String reversed(String text) {
@@ -120,11 +125,11 @@ final class NumberFormatCode {
     }
 
     /** Shows a section without digit placeholders. */
-    private static String literals(List<String> section, String value) {
-        var shown = new StringBuilder();
-        section.forEach(
-                token -> shown.append(token.equals("@") || token.equalsIgnoreCase("General") ? value : literal(token)));
-        return shown.toString();
+    private static String formatLiterals(List<String> section, String value) {
+        var result = new StringBuilder();
+        section.forEach(token ->
+                result.append(token.equals("@") || token.equalsIgnoreCase("General") ? value : literal(token)));
+        return result.toString();
     }
 
     private static String literal(String token) {

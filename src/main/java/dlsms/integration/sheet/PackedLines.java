@@ -21,81 +21,84 @@ final class PackedLines {
      * Unknown columns are stored completely up to this size, which is far above that of any table of opening hours.
      * Later rows keep only the cells that distinguish data from a remark.
      */
-    private static final int COMPLETE_OTHERS_CHARS_MAX = 2_000_000;
+    private static final int UNKNOWN_COLUMN_CHARS_MAX = 2_000_000;
 
     /** A row with this many texts is never a remark; see {@link RemarkLines}. */
-    private static final int DATA_ROW_TEXTS = 2;
+    private static final int DATA_ROW_TEXTS_MIN = 2;
 
-    /** No cell contains a tab, because {@link CellText#read} replaces it. */
+    /** No cell contains a tab, because {@link CellText#clean} replaces it. */
     private static final String SEPARATOR = "\t";
 
     private final List<String> titles;
     private final Map<Integer, String> columns;
-    private final Set<String> leftOut;
-    private final PackedTexts rows;
-    private int othersChars;
+    private final Set<String> ignoredTitles;
+    private final PackedStrings rows;
+    private int unknownColumnChars;
 
     /**
      * @param columns the names of the recognized columns, by position. Cells with the same name are joined
-     * @param leftOut the titles of the columns that the user chose to ignore
+     * @param ignoredTitles the titles of the columns that the user chose to ignore
      */
-    PackedLines(List<String> titles, Map<Integer, String> columns, Set<String> leftOut, ReadBudget budget) {
+    PackedLines(List<String> titles, Map<Integer, String> columns, Set<String> ignoredTitles, ReadBudget budget) {
         this.titles = titles;
         this.columns = columns;
-        this.leftOut = leftOut;
-        this.rows = new PackedTexts(budget);
+        this.ignoredTitles = ignoredTitles;
+        this.rows = new PackedStrings(budget);
     }
 
     void add(RawRows.Row row) {
         FileLimit.ROWS.check(rows.size() + 1);
         var packed = new StringJoiner(SEPARATOR).add(Integer.toString(row.number()));
-        columns.keySet().forEach(place -> packed.add(row.cell(place)));
+        columns.keySet().forEach(position -> packed.add(row.cell(position)));
         int knownChars = packed.length();
-        for (int place : othersChars < COMPLETE_OTHERS_CHARS_MAX ? allOthers(row) : decisiveOthers(row)) {
-            packed.add(Integer.toString(place)).add(row.cell(place));
+        for (int position :
+                unknownColumnChars < UNKNOWN_COLUMN_CHARS_MAX ? allUnknownCells(row) : significantUnknownCells(row)) {
+            packed.add(Integer.toString(position)).add(row.cell(position));
         }
-        othersChars += packed.length() - knownChars;
+        unknownColumnChars += packed.length() - knownChars;
         rows.add(packed.toString());
     }
 
-    private List<Integer> allOthers(RawRows.Row row) {
+    private List<Integer> allUnknownCells(RawRows.Row row) {
         return IntStream.range(0, row.cells().size())
-                .filter(place -> isOther(row, place))
+                .filter(position -> isUnknownCell(row, position))
                 .boxed()
                 .toList();
     }
 
     /** Returns the positions of the first other cell and of further texts, until the row can't be a remark. */
-    private List<Integer> decisiveOthers(RawRows.Row row) {
+    private List<Integer> significantUnknownCells(RawRows.Row row) {
         long texts = columns.keySet().stream()
                 .map(row::cell)
                 .filter(RemarkLines::isText)
-                .limit(DATA_ROW_TEXTS)
+                .limit(DATA_ROW_TEXTS_MIN)
                 .count();
-        List<Integer> places = new ArrayList<>();
-        for (int place = 0; place < row.cells().size() && texts < DATA_ROW_TEXTS; place++) {
-            if (isOther(row, place)) {
-                boolean isText = RemarkLines.isText(row.cell(place));
-                if (isText || places.isEmpty()) {
-                    places.add(place);
+        List<Integer> positions = new ArrayList<>();
+        for (int position = 0; position < row.cells().size() && texts < DATA_ROW_TEXTS_MIN; position++) {
+            if (isUnknownCell(row, position)) {
+                boolean isText = RemarkLines.isText(row.cell(position));
+                if (isText || positions.isEmpty()) {
+                    positions.add(position);
                 }
                 texts += isText ? 1 : 0;
             }
         }
-        return places;
+        return positions;
     }
 
-    private boolean isOther(RawRows.Row row, int place) {
-        return !row.cell(place).isEmpty() && !columns.containsKey(place) && !leftOut.contains(title(place));
+    private boolean isUnknownCell(RawRows.Row row, int position) {
+        return !row.cell(position).isEmpty()
+                && !columns.containsKey(position)
+                && !ignoredTitles.contains(title(position));
     }
 
-    private String title(int place) {
-        return place < titles.size() ? titles.get(place) : "";
+    private String title(int position) {
+        return position < titles.size() ? titles.get(position) : "";
     }
 
     /** Returns the placeholder title of an untitled column. */
-    static String untitled(int place) {
-        return "column " + (place + 1);
+    static String placeholderTitle(int position) {
+        return "column " + (position + 1);
     }
 
     List<SheetFile.Line> lines() {
@@ -107,17 +110,17 @@ final class PackedLines {
                 Arrays.asList(rows.get(index).split(SEPARATOR, -1)).iterator();
         int number = Integer.parseInt(fields.next());
         var cells = new HashMap<String, String>();
-        columns.values().forEach(name -> cells.merge(name, fields.next(), PackedLines::joined));
+        columns.values().forEach(name -> cells.merge(name, fields.next(), PackedLines::join));
         var others = new LinkedHashMap<String, String>();
         while (fields.hasNext()) {
-            int place = Integer.parseInt(fields.next());
-            others.putIfAbsent(title(place).isEmpty() ? untitled(place) : title(place), fields.next());
+            int position = Integer.parseInt(fields.next());
+            others.putIfAbsent(title(position).isEmpty() ? placeholderTitle(position) : title(position), fields.next());
         }
         return new SheetFile.Line(number, cells, others);
     }
 
     /** Joins two cells with the same name. An error value replaces the other cell, so that it is still recognized. */
-    private static String joined(String one, String next) {
+    private static String join(String one, String next) {
         return ErrorValues.isError(one) ? one : ErrorValues.isError(next) ? next : (one + " " + next).strip();
     }
 }

@@ -17,7 +17,7 @@ public record ProductMapping(
 
     public ProductMapping {
         titles = titles.stream()
-                .map(same -> same.stream().map(Column::key).toList())
+                .map(variants -> variants.stream().map(Column::key).toList())
                 .toList();
     }
 
@@ -28,13 +28,13 @@ public record ProductMapping(
     public record Replacement(Pattern cell, String meaning) {}
 
     /** @param keys the {@link Column#key keys} of a file's titles */
-    boolean fits(List<String> keys) {
-        return titles.stream().allMatch(same -> same.stream().anyMatch(keys::contains));
+    boolean matches(List<String> keys) {
+        return titles.stream().allMatch(variants -> variants.stream().anyMatch(keys::contains));
     }
 
     /** Returns the text to read instead of a cell: without HTML escapes, and with this product's words replaced. */
-    String meaning(String column, String escaped) {
-        String cell = CellText.withoutHtmlEscapes(escaped);
+    String translate(String column, String escaped) {
+        String cell = CellText.unescapeHtml(escaped);
         for (Replacement each : words.getOrDefault(column, List.of())) {
             Matcher matcher = each.cell().matcher(cell);
             if (cell.length() <= FileLimit.MAPPING_CHARS.max() && matcher.matches()) {

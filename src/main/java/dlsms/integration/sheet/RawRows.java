@@ -23,32 +23,39 @@ interface RawRows {
      */
     Optional<Failure> read(Predicate<Row> visitor) throws IOException;
 
-    /** @param isLimit true for an exceeded limit, false for a syntax error */
-    record Failure(String why, boolean isLimit) {}
+    /** @param isLimitExceeded true for an exceeded limit, false for a syntax error */
+    record Failure(String message, boolean isLimitExceeded) {}
 
     /**
      * @param number the row number as a spreadsheet shows it, starting at 1
      * @param cells the cells up to the last one that is not empty
-     * @param shown computes the text of cells whose number format changes it, by position
+     * @param formattedCells computes the text of cells whose number format changes it, by position
      * @param isHidden whether the spreadsheet hides the row, as a filter does
-     * @param fields the number of cells, including empty ones, if a separator in a text can split a cell; otherwise 0
+     * @param fieldCount the number of cells, including empty ones, if a separator in a text can split a cell; otherwise
+     *     0
      */
-    record Row(int number, List<String> cells, Map<Integer, Supplier<String>> shown, boolean isHidden, int fields) {
+    record Row(
+            int number,
+            List<String> cells,
+            Map<Integer, Supplier<String>> formattedCells,
+            boolean isHidden,
+            int fieldCount) {
 
-        String cell(int place) {
-            return place < cells.size() ? cells.get(place) : "";
+        String cell(int position) {
+            return position < cells.size() ? cells.get(position) : "";
         }
 
         /** Applies the number formats of the cells at these positions, so that 42 with the format 0000 becomes 0042. */
-        Row asShown(List<Integer> places) {
-            if (shown.isEmpty()) {
+        Row withFormatsApplied(List<Integer> positions) {
+            if (formattedCells.isEmpty()) {
                 return this;
             }
             List<String> texts = new ArrayList<>(cells);
-            places.stream()
-                    .filter(shown::containsKey)
-                    .forEach(place -> texts.set(place, shown.get(place).get()));
-            return new Row(number, texts, Map.of(), isHidden, fields);
+            positions.stream()
+                    .filter(formattedCells::containsKey)
+                    .forEach(position ->
+                            texts.set(position, formattedCells.get(position).get()));
+            return new Row(number, texts, Map.of(), isHidden, fieldCount);
         }
     }
 
@@ -57,38 +64,38 @@ interface RawRows {
 
         private final ReadBudget budget;
         private final List<String> cells = new ArrayList<>();
-        private final Map<Integer, Supplier<String>> shown = new HashMap<>();
+        private final Map<Integer, Supplier<String>> formattedCells = new HashMap<>();
         private int chars;
-        private int counted;
+        private int cellCount;
 
         RowBuilder(ReadBudget budget) {
             this.budget = budget;
         }
 
-        void set(int place, String text) {
-            budget.spend(FileLimit.CELLS, 1);
-            counted += 1;
+        void set(int position, String text) {
+            budget.consume(FileLimit.CELLS, 1);
+            cellCount += 1;
             if (text.isEmpty()) {
                 return;
             }
-            FileLimit.COLUMNS.check(place + 1L);
+            FileLimit.COLUMNS.check(position + 1L);
             chars += text.length();
             FileLimit.ROW_CHARS.check(chars);
-            while (cells.size() <= place) {
+            while (cells.size() <= position) {
                 cells.add("");
             }
-            cells.set(place, text);
+            cells.set(position, text);
         }
 
         /** Notes how the number format shows a cell that is not empty. */
-        void show(int place, Supplier<String> text) {
-            shown.put(place, text);
+        void setFormatted(int position, Supplier<String> text) {
+            formattedCells.put(position, text);
         }
 
         Row build(int number, boolean isHidden, int fields) {
             // Gaps take time too, although a workbook has no elements for them.
-            budget.spend(FileLimit.CELLS, Math.max(0, cells.size() - counted));
-            return new Row(number, cells, shown, isHidden, fields);
+            budget.consume(FileLimit.CELLS, Math.max(0, cells.size() - cellCount));
+            return new Row(number, cells, formattedCells, isHidden, fields);
         }
     }
 }

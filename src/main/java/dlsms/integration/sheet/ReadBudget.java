@@ -8,14 +8,14 @@ final class ReadBudget {
     private final long[] used = new long[FileLimit.values().length];
 
     /** Records work. Throws if the total exceeds the limit, or if the thread has been interrupted. */
-    void spend(FileLimit limit, long amount) {
-        stopIfInterrupted();
+    void consume(FileLimit limit, long amount) {
+        throwIfInterrupted();
         used[limit.ordinal()] += amount;
         limit.check(used[limit.ordinal()]);
     }
 
     /** Throws a {@link CancellationException} if the thread has been interrupted. The interrupt status stays set. */
-    static void stopIfInterrupted() {
+    static void throwIfInterrupted() {
         if (Thread.currentThread().isInterrupted()) {
             throw new CancellationException("reading the file was interrupted");
         }

@@ -28,10 +28,10 @@ final class RecurringDays {
     /** How far biweekly searches for the next occurrence before it gives up. */
     private static final int SEARCH_MONTHS_MAX = 1_200;
 
-    private static final int YEAR_MONTHS = 12;
-    private static final int YEAR_WEEKS = 53;
-    private static final int YEAR_DAYS = 366;
-    private static final int MONTH_DAYS = 31;
+    private static final int MONTHS_PER_YEAR = 12;
+    private static final int YEAR_WEEKS_MAX = 53;
+    private static final int YEAR_DAYS_MAX = 366;
+    private static final int MONTH_DAYS_MAX = 31;
 
     private final HolidayFile.Window window;
     private final ReadBudget budget;
@@ -46,11 +46,11 @@ final class RecurringDays {
      *
      * @throws DateTimeException if the rule has a value that is out of range
      */
-    void expand(Recurrence typed, LocalDate first, Consumer<LocalDate> consumer) {
-        if (typed.getFrequency() == null || !FREQUENCIES.contains(typed.getFrequency())) {
+    void expand(Recurrence original, LocalDate first, Consumer<LocalDate> consumer) {
+        if (original.getFrequency() == null || !FREQUENCIES.contains(original.getFrequency())) {
             return;
         }
-        Recurrence rule = forWholeDays(typed);
+        Recurrence rule = toAllDayRule(original);
         long monthSteps = 1
                 + Stream.of(
                                 rule.getByDay(),
@@ -61,7 +61,7 @@ final class RecurringDays {
                         .mapToLong(List::size)
                         .sum();
         // The last search may find nothing, so its length can't be measured.
-        budget.spend(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * monthSteps);
+        budget.consume(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * monthSteps);
         DateIterator dates = rule.getDateIterator(midnight(first), UTC);
         LocalDate previous = first;
         for (int count = 1; dates.hasNext(); count++) {
@@ -70,7 +70,7 @@ final class RecurringDays {
                 break; // some events repeat forever
             }
             FileLimit.RULE_OCCURRENCES.check(count);
-            budget.spend(
+            budget.consume(
                     FileLimit.CALENDAR_STEPS, monthSteps * (1 + Math.abs(ChronoUnit.MONTHS.between(previous, date))));
             consumer.accept(date);
             previous = date;
@@ -78,32 +78,32 @@ final class RecurringDays {
     }
 
     /** Checks the rule and removes its times of day, which could repeat each day 86,400 times. */
-    private Recurrence forWholeDays(Recurrence typed) {
-        FileLimit.RULE_INTERVAL.check(Objects.requireNonNullElse(typed.getInterval(), 1));
-        within(
-                typed.getByDay().stream()
+    private Recurrence toAllDayRule(Recurrence original) {
+        FileLimit.RULE_INTERVAL.check(Objects.requireNonNullElse(original.getInterval(), 1));
+        requireInRange(
+                original.getByDay().stream()
                         .map(ByDay::getNum)
                         .filter(Objects::nonNull)
                         .toList(),
-                -YEAR_WEEKS,
-                YEAR_WEEKS);
-        var rule = new Recurrence.Builder(typed.getFrequency())
-                .interval(typed.getInterval())
-                .count(typed.getCount())
-                .workweekStarts(typed.getWorkweekStarts())
-                .byMonth(within(typed.getByMonth(), 1, YEAR_MONTHS))
-                .byMonthDay(within(typed.getByMonthDay(), -MONTH_DAYS, MONTH_DAYS))
-                .byYearDay(within(typed.getByYearDay(), -YEAR_DAYS, YEAR_DAYS))
-                .byWeekNo(within(typed.getByWeekNo(), -YEAR_WEEKS, YEAR_WEEKS))
-                .bySetPos(within(typed.getBySetPos(), -YEAR_DAYS, YEAR_DAYS));
-        typed.getByDay().forEach(day -> rule.byDay(day.getNum(), day.getDay()));
-        if (typed.getUntil() != null) {
-            rule.until(midnight(WholeDays.day(typed.getUntil(), window.zone())), true);
+                -YEAR_WEEKS_MAX,
+                YEAR_WEEKS_MAX);
+        var rule = new Recurrence.Builder(original.getFrequency())
+                .interval(original.getInterval())
+                .count(original.getCount())
+                .workweekStarts(original.getWorkweekStarts())
+                .byMonth(requireInRange(original.getByMonth(), 1, MONTHS_PER_YEAR))
+                .byMonthDay(requireInRange(original.getByMonthDay(), -MONTH_DAYS_MAX, MONTH_DAYS_MAX))
+                .byYearDay(requireInRange(original.getByYearDay(), -YEAR_DAYS_MAX, YEAR_DAYS_MAX))
+                .byWeekNo(requireInRange(original.getByWeekNo(), -YEAR_WEEKS_MAX, YEAR_WEEKS_MAX))
+                .bySetPos(requireInRange(original.getBySetPos(), -YEAR_DAYS_MAX, YEAR_DAYS_MAX));
+        original.getByDay().forEach(day -> rule.byDay(day.getNum(), day.getDay()));
+        if (original.getUntil() != null) {
+            rule.until(midnight(WholeDays.toDate(original.getUntil(), window.zone())), true);
         }
         return rule.build();
     }
 
-    private static List<Integer> within(List<Integer> values, int min, int max) {
+    private static List<Integer> requireInRange(List<Integer> values, int min, int max) {
         for (Integer value : values) {
             if (value == null || value < min || value > max) {
                 throw new DateTimeException("a recurrence rule has " + value + ", expected " + min + " to " + max);

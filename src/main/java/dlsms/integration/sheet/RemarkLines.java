@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 public final class RemarkLines {
 
     /** Matches a label such as "Total" in any column. The label must fill the whole cell, so that names don't match. */
-    private static final Pattern TOTAL = words(
+    private static final Pattern TOTAL = compileKeywords(
             "(?:grand[ -]?|sub[ -]?)?totals?|summen?|zwischensumme|gesamt(?:zahl|summe)?|insgesamt|anzahl"
                     + "|合计|总计|总数|小计|共计|人数|總計|合計",
             "\\s*[:：=]?");
 
     /** Matches text in the key column that is a remark about the table rather than a key. */
-    private static final Pattern REMARK = words(
+    private static final Pattern REMARK = compileKeywords(
             "(?:grand |sub-?)?totals?|sum|summe|gesamt(?:zahl|summe)?|insgesamt|anzahl|count|number of|records?|rows?"
                     + "|\\(?[0-9]+ (?:rows?|records?|students?|people|persons?|patrons?|users?|entries|seats?|zeilen?"
                     + "|datensätze|einträge|studierende|personen|benutzer|plätze)"
@@ -28,11 +28,12 @@ public final class RemarkLines {
             Pattern.compile("(?:合计|总计|总数|小计|共计|人数|總計|合計|共\\s*[0-9]|第\\s*[0-9]+\\s*页|制表|导出|打印|备注|说明|注[:：]|生成).*");
 
     /** Matches personal names that start with the same word as a remark. */
-    private static final Pattern NAME = words("page|date|sum|rows?|records?|count|stand", "(?: \\p{L}+){0,2}");
+    private static final Pattern PERSONAL_NAME =
+            compileKeywords("page|date|sum|rows?|records?|count|stand", "(?: \\p{L}+){0,2}");
 
-    private static final Pattern LINE = Pattern.compile("[*=_–—`-]{3,}.*");
+    private static final Pattern HORIZONTAL_RULE = Pattern.compile("[*=_–—`-]{3,}.*");
 
-    private static final Pattern LETTER = Pattern.compile("[\\p{L}\\p{N}]");
+    private static final Pattern ALPHANUMERIC = Pattern.compile("[\\p{L}\\p{N}]");
 
     /** Matches a count in the key column of a totals row. */
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,5}");
@@ -42,7 +43,7 @@ public final class RemarkLines {
 
     private RemarkLines() {}
 
-    private static Pattern words(String begin, String end) {
+    private static Pattern compileKeywords(String begin, String end) {
         return Pattern.compile("(?:" + begin + ")" + end, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
@@ -50,7 +51,7 @@ public final class RemarkLines {
     static boolean isText(String cell) {
         return !CellText.isDigits(cell)
                 && !NUMBER.matcher(cell).matches()
-                && LETTER.matcher(cell).find();
+                && ALPHANUMERIC.matcher(cell).find();
     }
 
     /**
@@ -58,26 +59,28 @@ public final class RemarkLines {
      *
      * @param key the column that every data row must fill
      */
-    public static boolean isOne(SheetFile.Line line, Column key) {
+    public static boolean isRemark(SheetFile.Line line, Column key) {
         List<String> texts = Stream.concat(
                         line.cells().entrySet().stream()
                                 .filter(cell -> !(cell.getKey().equals(key.name()) ? COUNT : NUMBER)
                                         .matcher(cell.getValue())
                                         .matches())
                                 .map(Map.Entry::getValue),
-                        line.others().values().stream()
+                        line.unknownCells().values().stream()
                                 .filter(text -> !NUMBER.matcher(text).matches()))
-                .filter(text -> LETTER.matcher(text).find())
+                .filter(text -> ALPHANUMERIC.matcher(text).find())
                 .toList();
-        boolean hasKey = LETTER.matcher(line.cell(key)).find();
+        boolean hasKey = ALPHANUMERIC.matcher(line.cell(key)).find();
         if (texts.isEmpty()) {
             return !hasKey;
         }
         String text = texts.getFirst();
-        boolean mayBeRemark =
-                hasKey ? text.equals(line.cell(key)) : !NAME.matcher(text).matches();
+        boolean mayBeRemark = hasKey
+                ? text.equals(line.cell(key))
+                : !PERSONAL_NAME.matcher(text).matches();
         return texts.size() == 1
-                && (Stream.of(TOTAL, LINE).anyMatch(each -> each.matcher(text).matches())
+                && (Stream.of(TOTAL, HORIZONTAL_RULE)
+                                .anyMatch(each -> each.matcher(text).matches())
                         || mayBeRemark
                                 && Stream.of(REMARK, CHINESE_REMARK)
                                         .anyMatch(each -> each.matcher(text).matches()));

@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 public sealed interface SheetFile {
 
     /** The maximum number of rows, sheets or words that a remark lists individually. The rest are only counted. */
-    int NOTES_NAMED_MAX = 3;
+    int LISTED_ITEMS_MAX = 3;
 
     /** Lists the first items for a remark, and counts the rest. */
-    static String listed(Collection<?> items) {
-        return ShortList.of(items, NOTES_NAMED_MAX);
+    static String formatList(Collection<?> items) {
+        return ShortList.of(items, LISTED_ITEMS_MAX);
     }
 
     /** Lists row numbers for a remark, such as "rows 2, 3". */
-    static String listedRows(List<Integer> rows) {
-        return (rows.size() == 1 ? "row " : "rows ") + listed(rows);
+    static String formatRows(List<Integer> rows) {
+        return (rows.size() == 1 ? "row " : "rows ") + formatList(rows);
     }
 
     /**
@@ -43,7 +43,7 @@ public sealed interface SheetFile {
      * @param product the stored mapping that applies, if any
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
-     * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link WideRows}
+     * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link ExtraCellDetector}
      */
     record Table(
             String format,
@@ -55,19 +55,19 @@ public sealed interface SheetFile {
             implements SheetFile {
 
         /** Returns the titles of the columns that are not used. */
-        public List<String> ignored() {
+        public List<String> ignoredTitles() {
             return titles.keySet().stream()
                     .filter(title -> titles.get(title).isEmpty())
                     .toList();
         }
 
         /** Returns the table with a remark added to the description of its format. */
-        public Table remarked(String remark) {
+        public Table withRemark(String remark) {
             return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
         }
 
         /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
-        public Table orProduct(ProductMapping fallback) {
+        public Table withDefaultProduct(ProductMapping fallback) {
             return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
         }
 
@@ -83,11 +83,11 @@ public sealed interface SheetFile {
         }
 
         /** Returns the table with a column under another name, or ignored if that name is empty. */
-        public Table renamed(Column column, String name) {
+        public Table withColumnRenamed(Column column, String name) {
             UnaryOperator<String> rename = old -> old.equals(column.name()) ? name : old;
             var names = new LinkedHashMap<>(titles);
             names.replaceAll((title, old) -> rename.apply(old));
-            return edited(
+            return withEditedCells(
                     columns.stream().map(rename).filter(each -> !each.isEmpty()).toList(), names, cells -> {
                         cells.put(name, cells.remove(column.name()));
                         cells.remove("");
@@ -95,10 +95,10 @@ public sealed interface SheetFile {
         }
 
         /** Reads an untitled first column as the given column, unless the table already has that column. */
-        public Table withUntitledFirst(Column column) {
-            String first = PackedLines.untitled(0);
+        public Table withUntitledFirstColumn(Column column) {
+            String first = PackedLines.placeholderTitle(0);
             if (columns.contains(column.name())
-                    || lines.stream().noneMatch(line -> line.others().containsKey(first))) {
+                    || lines.stream().noneMatch(line -> line.unknownCells().containsKey(first))) {
                 return this;
             }
             List<String> names =
@@ -111,7 +111,7 @@ public sealed interface SheetFile {
                     new LineView(lines.size(), index -> {
                         Line line = lines.get(index);
                         var cells = new HashMap<>(line.cells());
-                        var others = new LinkedHashMap<>(line.others());
+                        var others = new LinkedHashMap<>(line.unknownCells());
                         cells.put(column.name(), others.getOrDefault(first, ""));
                         others.remove(first);
                         return new Line(line.row(), cells, others);
@@ -120,7 +120,7 @@ public sealed interface SheetFile {
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
-        Table edited(
+        Table withEditedCells(
                 List<String> newColumns, SequencedMap<String, String> newTitles, Consumer<Map<String, String>> edit) {
             return new Table(
                     format,
@@ -131,7 +131,7 @@ public sealed interface SheetFile {
                         Line line = lines.get(index);
                         var cells = new HashMap<>(line.cells());
                         edit.accept(cells);
-                        return new Line(line.row(), cells, line.others());
+                        return new Line(line.row(), cells, line.unknownCells());
                     }),
                     shiftedRows);
         }
@@ -139,29 +139,29 @@ public sealed interface SheetFile {
         /**
          * Returns the table without remark rows such as totals. The skipped rows are listed in the format description.
          */
-        public Table without(Predicate<Line> isNote) {
-            return without(
-                    isNote,
+        public Table withoutRows(Predicate<Line> isRemark) {
+            return withoutRows(
+                    isRemark,
                     line -> line.firstText().map(text -> " '" + text + "'").orElse(""));
         }
 
         /** @param description gives the text that follows the number of a skipped row */
-        public Table without(Predicate<Line> isNote, Function<Line, String> description) {
-            var notes = new BitSet();
+        public Table withoutRows(Predicate<Line> isRemark, Function<Line, String> description) {
+            var remarks = new BitSet();
             for (int index = 0; index < lines.size(); index++) {
-                ReadBudget.stopIfInterrupted();
-                notes.set(index, isNote.test(lines.get(index)));
+                ReadBudget.throwIfInterrupted();
+                remarks.set(index, isRemark.test(lines.get(index)));
             }
-            if (notes.isEmpty()) {
+            if (remarks.isEmpty()) {
                 return this;
             }
-            Stream<String> named =
-                    notes.stream().mapToObj(lines::get).map(line -> "row " + line.row() + description.apply(line));
+            Stream<String> listed =
+                    remarks.stream().mapToObj(lines::get).map(line -> "row " + line.row() + description.apply(line));
             int[] kept = IntStream.range(0, lines.size())
-                    .filter(index -> !notes.get(index))
+                    .filter(index -> !remarks.get(index))
                     .toArray();
             return new Table(
-                    format + ", without " + ShortList.of(named, notes.cardinality(), NOTES_NAMED_MAX),
+                    format + ", without " + ShortList.of(listed, remarks.cardinality(), LISTED_ITEMS_MAX),
                     columns,
                     titles,
                     product,
@@ -173,13 +173,13 @@ public sealed interface SheetFile {
     /**
      * The file has no usable table.
      *
-     * @param why the error message for the user
+     * @param message the error message for the user
      * @param titles the probable column titles, each with the recognized column's name or an empty string
      */
-    record Unreadable(String why, SequencedMap<String, String> titles) implements SheetFile {
+    record Unreadable(String message, SequencedMap<String, String> titles) implements SheetFile {
 
-        public Unreadable(String why) {
-            this(why, new LinkedHashMap<>());
+        public Unreadable(String message) {
+            this(message, new LinkedHashMap<>());
         }
     }
 
@@ -188,10 +188,10 @@ public sealed interface SheetFile {
      *
      * @param row the row number as a spreadsheet shows it, starting at 1
      * @param cells the cell values by column name, including empty values
-     * @param others the non-empty values in unknown columns, by title. After the first megabytes of such values, a
-     *     line has only those that distinguish data from a remark.
+     * @param unknownCells the non-empty values in unknown columns, by title. After the first megabytes of such values,
+     *     a line has only those that distinguish data from a remark.
      */
-    record Line(int row, Map<String, String> cells, Map<String, String> others) {
+    record Line(int row, Map<String, String> cells, Map<String, String> unknownCells) {
 
         /** Returns the text in the given column, or an empty string if the table lacks that column. */
         public String cell(Column column) {
@@ -202,12 +202,12 @@ public sealed interface SheetFile {
         public Line with(Column column, String text) {
             var changed = new HashMap<>(cells);
             changed.replace(column.name(), text);
-            return new Line(row, changed, others);
+            return new Line(row, changed, unknownCells);
         }
 
         /** Returns a cell that identifies this row in messages, preferring text to numbers. */
         private Optional<String> firstText() {
-            return Stream.concat(cells.values().stream(), others.values().stream())
+            return Stream.concat(cells.values().stream(), unknownCells.values().stream())
                     .filter(text -> !text.isEmpty())
                     .max(Comparator.comparing(text -> text.chars().anyMatch(Character::isLetter)));
         }

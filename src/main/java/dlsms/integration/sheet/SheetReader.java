@@ -23,55 +23,57 @@ import java.util.stream.IntStream;
 public final class SheetReader {
 
     /** The number of rows at the top of a file that are searched for the header row. */
-    private static final int HEADER_ROWS = 20;
+    private static final int HEADER_SEARCH_ROWS = 20;
 
     /** The other workbook formats that are ZIP archives, by an entry that identifies them. */
-    private static final Map<String, String> OTHER_WORKBOOKS = Map.of(
+    private static final Map<String, String> UNSUPPORTED_WORKBOOKS = Map.of(
             "content.xml", "an OpenDocument file (.ods)",
             "Index/Document.iwa", "an Apple Numbers file",
             "xl/workbook.bin", "a binary Excel file (.xlsb)");
 
-    private final List<Column> known;
-    private final List<Column> needed;
+    private final List<Column> knownColumns;
+    private final List<Column> keyColumns;
     private final Mapping mapping;
     private final List<ProductMapping> products;
 
-    /** @param needed a table must have at least one of these columns */
-    public SheetReader(List<Column> known, Column... needed) {
-        this(known, List.of(needed), Mapping.NONE, List.of());
+    /** @param keyColumns a table must have at least one of these columns */
+    public SheetReader(List<Column> knownColumns, Column... keyColumns) {
+        this(knownColumns, List.of(keyColumns), Mapping.NONE, List.of());
     }
 
-    private SheetReader(List<Column> known, List<Column> needed, Mapping mapping, List<ProductMapping> products) {
-        this.known = known;
-        this.needed = needed;
+    private SheetReader(
+            List<Column> knownColumns, List<Column> keyColumns, Mapping mapping, List<ProductMapping> products) {
+        this.knownColumns = knownColumns;
+        this.keyColumns = keyColumns;
         this.mapping = mapping;
         this.products = products;
     }
 
     /** Returns a reader that finds columns with these mappings. {@link Mapping#applyTo} then changes the cells. */
-    public SheetReader with(Mapping chosen, List<ProductMapping> stored) {
-        return new SheetReader(known, needed, chosen, stored);
+    public SheetReader withMappings(Mapping chosen, List<ProductMapping> stored) {
+        return new SheetReader(knownColumns, keyColumns, chosen, stored);
     }
 
     /** Returns the names of the columns that a table may have. */
-    public List<String> names() {
-        return known.stream().map(Column::name).toList();
+    public List<String> columnNames() {
+        return knownColumns.stream().map(Column::name).toList();
     }
 
     /**
      * A candidate header row.
      *
-     * @param shownPlaces the positions of the columns that are read as their number formats show them
+     * @param formattedPositions the positions of the columns that are read as their number formats show them
      */
-    private record Header(RawRows rows, int at, RawRows.Row titleCells, TitleRow top, List<Integer> shownPlaces) {
+    private record Header(
+            RawRows rows, int rowIndex, RawRows.Row titleCells, HeaderRow headerRow, List<Integer> formattedPositions) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
             var position = new AtomicInteger();
-            return rows.read(row -> position.getAndIncrement() <= at
+            return rows.read(row -> position.getAndIncrement() <= rowIndex
                     || row.cells().isEmpty()
-                    || row.cells().equals(top.titles())
-                    || visitor.test(row.asShown(shownPlaces)));
+                    || row.cells().equals(headerRow.titles())
+                    || visitor.test(row.withFormatsApplied(formattedPositions)));
         }
 
         boolean hasData() throws IOException {
@@ -98,8 +100,8 @@ public final class SheetReader {
         var budget = new ReadBudget();
         try {
             return ZipParts.isArchive(file)
-                    ? workbook(new ZipParts(file, budget), budget)
-                    : text(CsvRows.of(file, encoding, budget), budget);
+                    ? readWorkbook(new ZipParts(file, budget), budget)
+                    : readText(CsvRows.of(file, encoding, budget), budget);
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
         } catch (TextFile.UnknownEncoding e) {
@@ -126,49 +128,49 @@ public final class SheetReader {
                             .filter(each -> table.format().startsWith(each.format()))
                             .findFirst()
                             .orElseThrow();
-            Header header = header(rows).orElseThrow();
-            titles.accept(header.top().titles());
+            Header header = findHeader(rows).orElseThrow();
+            titles.accept(header.headerRow().titles());
             header.readData(visitor);
         } catch (IOException e) {
             throw new UncheckedIOException("the file could be read before", e);
         }
     }
 
-    private SheetFile text(List<RawRows> separators, ReadBudget budget) throws IOException {
+    private SheetFile readText(List<RawRows> separators, ReadBudget budget) throws IOException {
         List<RawRows> best = bestMatches(separators);
-        return best.isEmpty() ? withoutHeader(separators) : table(best.getFirst(), "", budget);
+        return best.isEmpty() ? missingHeaderError(separators) : readTable(best.getFirst(), "", budget);
     }
 
     /** Reads the sheet with the most recognized columns. Fails if several are equal, such as two years' lists. */
-    private SheetFile workbook(ZipParts parts, ReadBudget budget) throws IOException {
+    private SheetFile readWorkbook(ZipParts parts, ReadBudget budget) throws IOException {
         Optional<String> other =
-                OTHER_WORKBOOKS.keySet().stream().filter(parts::has).findAny();
+                UNSUPPORTED_WORKBOOKS.keySet().stream().filter(parts::has).findAny();
         if (other.isPresent()) {
-            return new SheetFile.Unreadable("this is " + OTHER_WORKBOOKS.get(other.get())
+            return new SheetFile.Unreadable("this is " + UNSUPPORTED_WORKBOOKS.get(other.get())
                     + ", which can't be imported: open it, and save or export it as .xlsx or as CSV");
         }
         List<RawRows> sheets = XlsxWorkbook.sheets(parts, budget);
-        List<RawRows> filled = new ArrayList<>();
+        List<RawRows> sheetsWithData = new ArrayList<>();
         for (RawRows sheet : sheets) {
-            Optional<Header> header = header(sheet);
+            Optional<Header> header = findHeader(sheet);
             if (header.isPresent() && header.get().hasData()) {
-                filled.add(sheet);
+                sheetsWithData.add(sheet);
             }
         }
-        List<RawRows> best = bestMatches(filled.isEmpty() ? sheets : filled);
+        List<RawRows> best = bestMatches(sheetsWithData.isEmpty() ? sheets : sheetsWithData);
         if (best.isEmpty()) {
-            return withoutHeader(sheets);
+            return missingHeaderError(sheets);
         }
-        if (best.size() > 1 && !filled.isEmpty()) {
+        if (best.size() > 1 && !sheetsWithData.isEmpty()) {
             return new SheetFile.Unreadable("several sheets have such a table: "
                     + best.stream().map(RawRows::format).collect(Collectors.joining("; "))
                     + ". Save the one that is meant as a file of its own");
         }
-        return table(best.getFirst(), unread(sheets, best.getFirst()), budget);
+        return readTable(best.getFirst(), unreadSheetsRemark(sheets, best.getFirst()), budget);
     }
 
     /** Returns a remark that names the other sheets, except empty ones. */
-    private static String unread(List<RawRows> sheets, RawRows chosen) throws IOException {
+    private static String unreadSheetsRemark(List<RawRows> sheets, RawRows chosen) throws IOException {
         List<String> names = new ArrayList<>();
         for (RawRows sheet : sheets) {
             if (sheet != chosen && sheet instanceof XlsxRows other && !other.isEmpty()) {
@@ -177,28 +179,29 @@ public final class SheetReader {
         }
         return names.isEmpty()
                 ? ""
-                : ", without the sheet" + (names.size() == 1 ? " " : "s ") + SheetFile.listed(names);
+                : ", without the sheet" + (names.size() == 1 ? " " : "s ") + SheetFile.formatList(names);
     }
 
     /** Returns the candidates with the most recognized columns. Their headers are not kept, as they may be large. */
     private List<RawRows> bestMatches(List<RawRows> candidates) throws IOException {
         var byColumns = new TreeMap<Integer, List<RawRows>>();
         for (RawRows rows : candidates) {
-            header(rows).ifPresent(header -> byColumns
-                    .computeIfAbsent(header.top().columns().size(), count -> new ArrayList<>())
-                    .add(rows));
+            findHeader(rows)
+                    .ifPresent(header -> byColumns
+                            .computeIfAbsent(header.headerRow().columns().size(), count -> new ArrayList<>())
+                            .add(rows));
         }
         return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
     }
 
     /** Explains why no header was found, and guesses the titles by taking the fullest row near the top of the file. */
-    private SheetFile withoutHeader(List<RawRows> candidates) throws IOException {
+    private SheetFile missingHeaderError(List<RawRows> candidates) throws IOException {
         List<String> fullest = List.of();
         for (RawRows rows : candidates) {
             List<RawRows.Row> top = new ArrayList<>();
             Optional<RawRows.Failure> failure = readTop(rows, top);
-            if (failure.filter(RawRows.Failure::isLimit).isPresent()) {
-                return new SheetFile.Unreadable(failure.get().why());
+            if (failure.filter(RawRows.Failure::isLimitExceeded).isPresent()) {
+                return new SheetFile.Unreadable(failure.get().message());
             }
             fullest = top.stream()
                     .map(row -> row.cells().stream()
@@ -207,94 +210,94 @@ public final class SheetReader {
                             .toList())
                     .reduce(fullest, (most, next) -> next.size() > most.size() ? next : most);
         }
-        String name = needed.getFirst().name();
+        String name = keyColumns.getFirst().name();
         return new SheetFile.Unreadable(
-                "none of the first " + HEADER_ROWS + " rows has the title of a column"
-                        + (mapping.fixed().containsKey(name) ? "" : " '" + name + "'") + ". Titles are "
-                        + String.join(", ", names()),
-                titleRow(fullest).names());
+                "none of the first " + HEADER_SEARCH_ROWS + " rows has the title of a column"
+                        + (mapping.fixedValues().containsKey(name) ? "" : " '" + name + "'") + ". Titles are "
+                        + String.join(", ", columnNames()),
+                titleRow(fullest).namesByTitle());
     }
 
     private static Optional<RawRows.Failure> readTop(RawRows rows, List<RawRows.Row> top) throws IOException {
-        return rows.read(row -> top.add(row) && top.size() < HEADER_ROWS);
+        return rows.read(row -> top.add(row) && top.size() < HEADER_SEARCH_ROWS);
     }
 
     private static boolean isOldExcel(byte[] file) {
         return file.length > 1 && (file[0] & 0xFF) == 0xD0 && (file[1] & 0xFF) == 0xCF;
     }
 
-    private Optional<Header> header(RawRows rows) throws IOException {
+    private Optional<Header> findHeader(RawRows rows) throws IOException {
         List<RawRows.Row> top = new ArrayList<>();
         readTop(rows, top); // a failure is reported only if this candidate is chosen
         return IntStream.range(0, top.size())
                 .mapToObj(at -> {
-                    TitleRow titles = titleRow(top.get(at).cells());
-                    return new Header(rows, at, top.get(at), titles, placesOf(Column.Content.AS_SHOWN, titles));
+                    HeaderRow titles = titleRow(top.get(at).cells());
+                    return new Header(rows, at, top.get(at), titles, positionsOf(Column.Content.AS_SHOWN, titles));
                 })
-                .filter(header -> isHeader(header.top()))
-                .max(Comparator.comparing(header -> header.top().columns().size()));
+                .filter(header -> isHeader(header.headerRow()))
+                .max(Comparator.comparing(header -> header.headerRow().columns().size()));
     }
 
-    private TitleRow titleRow(List<String> titles) {
-        return new TitleRow(titles, known, mapping, products);
+    private HeaderRow titleRow(List<String> titles) {
+        return new HeaderRow(titles, knownColumns, mapping, products);
     }
 
-    private boolean isHeader(TitleRow row) {
+    private boolean isHeader(HeaderRow row) {
         return row.product().isPresent()
-                || WeekdayColumns.formGrid(row.columns().values())
+                || WeekdayColumns.isGrid(row.columns().values())
                 || !row.columns().isEmpty()
-                        && needed.stream()
+                        && keyColumns.stream()
                                 .map(Column::name)
                                 .anyMatch(name -> row.columns().containsValue(name)
-                                        || mapping.fixed().containsKey(name));
+                                        || mapping.fixedValues().containsKey(name));
     }
 
-    private SheetFile table(RawRows rows, String remark, ReadBudget budget) throws IOException {
-        Header header = header(rows).orElseThrow();
-        TitleRow top = header.top();
-        var lines = new PackedLines(top.titles(), top.columns(), top.leftOut(), budget);
-        List<Integer> datePlaces = placesOf(Column.Content.DATES, top);
-        var dates = new HalfConvertedDates();
+    private SheetFile readTable(RawRows rows, String remark, ReadBudget budget) throws IOException {
+        Header header = findHeader(rows).orElseThrow();
+        HeaderRow top = header.headerRow();
+        var lines = new PackedLines(top.titles(), top.columns(), top.ignoredTitles(), budget);
+        List<Integer> datePositions = positionsOf(Column.Content.DATES, top);
+        var dates = new SwappedDateDetector();
         List<Integer> hidden = new ArrayList<>();
-        var wide = new WideRows(header.titleCells());
+        var extraCells = new ExtraCellDetector(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
-            datePlaces.forEach(place -> dates.add(row.cell(place), row.number()));
+            datePositions.forEach(position -> dates.add(row.cell(position), row.number()));
             if (row.isHidden()) {
                 hidden.add(row.number());
             }
-            wide.add(row);
+            extraCells.add(row);
             return true;
         });
         if (failure.isPresent()) {
-            return new SheetFile.Unreadable(failure.get().why());
+            return new SheetFile.Unreadable(failure.get().message());
         }
-        String rowRemarks = aboutRows("including the hidden or filtered", hidden)
-                + aboutRows("with more cells than titles in", wide.suspicious())
+        String rowRemarks = rowsRemark("including the hidden or filtered", hidden)
+                + rowsRemark("with more cells than titles in", extraCells.suspiciousRows())
                 + dates.yearRemark();
-        return top.duplicate()
+        return top.checkDuplicates()
                 .or(dates::refusal)
-                .<SheetFile>map(why -> new SheetFile.Unreadable(why, top.names()))
+                .<SheetFile>map(message -> new SheetFile.Unreadable(message, top.namesByTitle()))
                 .orElseGet(() -> new SheetFile.Table(
                         rows.format() + remark + rowRemarks + top.remarks(),
                         top.columns().values().stream().distinct().toList(),
-                        top.names(),
+                        top.namesByTitle(),
                         top.product(),
                         lines.lines(),
-                        wide.shifted()));
+                        extraCells.shiftedRows()));
     }
 
-    private static String aboutRows(String remark, List<Integer> rows) {
-        return rows.isEmpty() ? "" : ", " + remark + " " + SheetFile.listedRows(rows);
+    private static String rowsRemark(String remark, List<Integer> rows) {
+        return rows.isEmpty() ? "" : ", " + remark + " " + SheetFile.formatRows(rows);
     }
 
-    private List<Integer> placesOf(Column.Content content, TitleRow top) {
-        List<String> names = known.stream()
+    private List<Integer> positionsOf(Column.Content content, HeaderRow top) {
+        List<String> names = knownColumns.stream()
                 .filter(column -> column.content() == content)
                 .map(Column::name)
                 .toList();
         return top.columns().keySet().stream()
-                .filter(place -> names.contains(top.columns().get(place)))
+                .filter(position -> names.contains(top.columns().get(position)))
                 .toList();
     }
 }

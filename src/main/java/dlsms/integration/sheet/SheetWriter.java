@@ -18,7 +18,7 @@ import org.dhatim.fastexcel.Worksheet;
 public final class SheetWriter {
 
     /** The byte order mark, by which Excel recognizes UTF-8. */
-    private static final char MARK = '\ufeff';
+    private static final char BYTE_ORDER_MARK = '\ufeff';
 
     /** The number of rows held in memory. The first batch determines the column widths. */
     private static final int BATCH_ROWS = 1_000;
@@ -26,23 +26,23 @@ public final class SheetWriter {
     private SheetWriter() {}
 
     /** @param excel true for an Excel file, false for CSV */
-    public static byte[] file(Iterable<List<String>> rows, boolean excel) {
-        return file(rows, excel, column -> false);
+    public static byte[] write(Iterable<List<String>> rows, boolean excel) {
+        return write(rows, excel, column -> false);
     }
 
     /** @param hasNumbers selects the columns, counted from 0, whose cells below the title are numbers or empty */
-    public static byte[] file(Iterable<List<String>> rows, boolean excel, IntPredicate hasNumbers) {
-        return excel ? xlsx("DL-SMS", rows, hasNumbers) : csv(rows);
+    public static byte[] write(Iterable<List<String>> rows, boolean excel, IntPredicate hasNumbers) {
+        return excel ? writeXlsx("DL-SMS", rows, hasNumbers) : writeCsv(rows);
     }
 
     /** Writes the rows as CSV. */
-    public static byte[] csv(Iterable<List<String>> rows) {
+    public static byte[] writeCsv(Iterable<List<String>> rows) {
         var file = new ByteArrayOutputStream();
         try (Writer text = new OutputStreamWriter(file, StandardCharsets.UTF_8)) {
-            text.write(MARK);
+            text.write(BYTE_ORDER_MARK);
             var printer = new CSVPrinter(text, CSVFormat.DEFAULT);
             for (List<String> row : rows) {
-                printer.printRecord(row.stream().map(CellText::written).toList());
+                printer.printRecord(row.stream().map(CellText::escape).toList());
             }
             printer.flush();
         } catch (IOException e) {
@@ -52,11 +52,11 @@ public final class SheetWriter {
     }
 
     /** Writes the rows as an Excel file in which every cell is text. */
-    public static byte[] xlsx(String name, Iterable<List<String>> rows) {
-        return xlsx(name, rows, column -> false);
+    public static byte[] writeXlsx(String name, Iterable<List<String>> rows) {
+        return writeXlsx(name, rows, column -> false);
     }
 
-    private static byte[] xlsx(String name, Iterable<List<String>> rows, IntPredicate hasNumbers) {
+    private static byte[] writeXlsx(String name, Iterable<List<String>> rows, IntPredicate hasNumbers) {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "DL-SMS", "1.0")) {
             Worksheet sheet = workbook.newWorksheet(name);

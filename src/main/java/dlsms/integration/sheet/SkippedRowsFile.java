@@ -19,10 +19,10 @@ public final class SkippedRowsFile {
 
     private static final int CHARS_MAX = 12_000_000;
 
-    public static final String TOO_LARGE =
+    public static final String TOO_LARGE_MESSAGE =
             "the skipped rows have more than " + CHARS_MAX + " characters (limit skippedCharsMax)";
 
-    /** No cell contains a tab, because {@link CellText#read} replaces it. */
+    /** No cell contains a tab, because {@link CellText#clean} replaces it. */
     private static final String SEPARATOR = "\t";
 
     private final IntFunction<Optional<String>> reasons;
@@ -45,7 +45,7 @@ public final class SkippedRowsFile {
     }
 
     /**
-     * Returns the new file, or empty if it would be {@link #TOO_LARGE}. Must be called once.
+     * Returns the new file, or empty if it would be {@link #TOO_LARGE_MESSAGE}. Must be called once.
      *
      * @param table what the reader has made of the file
      * @param excel true for an Excel file, false for CSV
@@ -61,7 +61,7 @@ public final class SkippedRowsFile {
                 Stream.of(withReason(titles, REASON_TITLE)),
                 rows.stream().map(row -> withReason(Arrays.asList(row.cells().split(SEPARATOR)), row.reason())));
         return Optional.of(
-                SheetWriter.file((excel ? all.map(SkippedRowsFile::escapedForWorkbook) : all)::iterator, excel));
+                SheetWriter.write((excel ? all.map(SkippedRowsFile::escapeForWorkbook) : all)::iterator, excel));
     }
 
     private boolean add(RawRows.Row row) {
@@ -76,21 +76,21 @@ public final class SkippedRowsFile {
 
     /** Replaces the reason of an earlier import, or appends one, because the first column may have no title. */
     private List<String> withReason(List<String> cells, String reason) {
-        int place = titles.contains(REASON_TITLE) ? titles.indexOf(REASON_TITLE) : width;
+        int position = titles.contains(REASON_TITLE) ? titles.indexOf(REASON_TITLE) : width;
         List<String> all = new ArrayList<>(cells);
-        while (all.size() <= place) {
+        while (all.size() <= position) {
             all.add("");
         }
-        all.set(place, reason);
+        all.set(position, reason);
         return all;
     }
 
     /** A workbook needs no protection against formulas, but reading it would change a few texts from a CSV file. */
-    private static List<String> escapedForWorkbook(List<String> cells) {
+    private static List<String> escapeForWorkbook(List<String> cells) {
         return cells.stream()
                 .map(text -> XlsxCell.ofText(text).equals(text)
                         ? text
-                        : CellText.written(text).replace("_x", "_\u2060x") + "\u2060")
+                        : CellText.escape(text).replace("_x", "_\u2060x") + "\u2060")
                 .toList();
     }
 }

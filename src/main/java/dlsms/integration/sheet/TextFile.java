@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
  *
  * @param start the position of the first byte after the byte order mark
  */
-record TextFile(byte[] file, int start, Charset charset) {
+record TextFile(byte[] bytes, int start, Charset charset) {
 
     private static final Pattern NON_ASCII_WORD = Pattern.compile("[A-Za-z]{0,20}\\P{ASCII}[A-Za-z\\P{ASCII}]{0,20}");
     private static final int EXAMPLES_MAX = 5;
 
     private static final int ASCII_MAX = 127;
 
-    private static final int PIECE_CHARS = 8_192;
+    private static final int CHUNK_CHARS = 8_192;
 
     TextFile(byte[] file, Charset charset) {
         this(file, 0, charset);
@@ -44,73 +44,73 @@ record TextFile(byte[] file, int start, Charset charset) {
     }
 
     /** Detects the file's encoding. */
-    static TextFile of(byte[] file) throws UnknownEncoding {
-        return ofByteOrder(file)
-                .or(() -> strict(file, StandardCharsets.UTF_8))
-                .or(() -> damaged(file))
+    static TextFile detect(byte[] file) throws UnknownEncoding {
+        return detectByByteOrder(file)
+                .or(() -> tryDecode(file, StandardCharsets.UTF_8))
+                .or(() -> detectDamagedUtf8(file))
                 .or(() -> LegacyEncodings.detect(file))
                 .orElseThrow(UnknownEncoding::new);
     }
 
     /** Detects an encoding with a byte order mark, or UTF-16 without one. */
-    static Optional<TextFile> ofByteOrder(byte[] file) {
-        return marked(file, StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF)
-                .or(() -> marked(file, StandardCharsets.UTF_16LE, 0xFF, 0xFE))
-                .or(() -> marked(file, StandardCharsets.UTF_16BE, 0xFE, 0xFF))
-                .or(() -> unmarked(file, StandardCharsets.UTF_16LE, 1))
-                .or(() -> unmarked(file, StandardCharsets.UTF_16BE, 0));
+    static Optional<TextFile> detectByByteOrder(byte[] file) {
+        return detectBom(file, StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF)
+                .or(() -> detectBom(file, StandardCharsets.UTF_16LE, 0xFF, 0xFE))
+                .or(() -> detectBom(file, StandardCharsets.UTF_16BE, 0xFE, 0xFF))
+                .or(() -> detectUtf16WithoutBom(file, StandardCharsets.UTF_16LE, 1))
+                .or(() -> detectUtf16WithoutBom(file, StandardCharsets.UTF_16BE, 0));
     }
 
-    static boolean hasUtf8Mark(byte[] file) {
-        return marked(file, StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF).isPresent();
+    static boolean hasUtf8Bom(byte[] file) {
+        return detectBom(file, StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF).isPresent();
     }
 
-    /** Opens the text. Bytes that can't be decoded become {@link CellText#BROKEN}. */
+    /** Opens the text. Bytes that can't be decoded become {@link CellText#REPLACEMENT_CHARACTER}. */
     Reader open() {
-        return new InputStreamReader(new ByteArrayInputStream(file, start, file.length - start), charset);
+        return new InputStreamReader(new ByteArrayInputStream(bytes, start, bytes.length - start), charset);
     }
 
     /** Returns a few words by which people can check a guessed encoding, or none if the file is in Unicode. */
-    List<String> examples() {
+    List<String> sampleWords() {
         if (charset.name().startsWith("UTF-")) {
             return List.of();
         }
         int from = start;
-        for (int at = start; at < file.length && file[at] >= 0; at++) {
-            from = Character.isLetter(file[at]) ? from : at;
+        for (int at = start; at < bytes.length && bytes[at] >= 0; at++) {
+            from = Character.isLetter(bytes[at]) ? from : at;
         }
         Set<Integer> seen = new HashSet<>();
         return NON_ASCII_WORD
-                .matcher(new String(file, from, Math.min(PIECE_CHARS, file.length - from), charset))
+                .matcher(new String(bytes, from, Math.min(CHUNK_CHARS, bytes.length - from), charset))
                 .results()
                 .map(MatchResult::group)
                 .filter(word -> seen.addAll(
                         word.chars().filter(each -> each > ASCII_MAX).boxed().toList()))
                 .limit(EXAMPLES_MAX)
-                .map(CellText::read)
+                .map(CellText::clean)
                 .toList();
     }
 
     /** Adds up a score over the pieces of the text. The few words that are cut in two don't affect a guess. */
-    long sum(ToLongFunction<String> score) {
+    long sumOverChunks(ToLongFunction<String> score) {
         try {
-            return sum(open(), score);
+            return sumOverChunks(open(), score);
         } catch (IOException e) {
             throw new UncheckedIOException("reading from memory failed", e);
         }
     }
 
-    private static long sum(Reader text, ToLongFunction<String> score) throws IOException {
+    private static long sumOverChunks(Reader text, ToLongFunction<String> score) throws IOException {
         long sum = 0;
-        char[] piece = new char[PIECE_CHARS];
-        for (int length = text.read(piece); length >= 0; length = text.read(piece)) {
-            ReadBudget.stopIfInterrupted();
-            sum += score.applyAsLong(new String(piece, 0, length));
+        char[] chunk = new char[CHUNK_CHARS];
+        for (int length = text.read(chunk); length >= 0; length = text.read(chunk)) {
+            ReadBudget.throwIfInterrupted();
+            sum += score.applyAsLong(new String(chunk, 0, length));
         }
         return sum;
     }
 
-    private static Optional<TextFile> marked(byte[] file, Charset charset, int... mark) {
+    private static Optional<TextFile> detectBom(byte[] file, Charset charset, int... mark) {
         for (int i = 0; i < mark.length; i++) {
             if (file.length <= i || (file[i] & 0xFF) != mark[i]) {
                 return Optional.empty();
@@ -124,7 +124,7 @@ record TextFile(byte[] file, int start, Charset charset) {
      *
      * @param at the position of the first byte to check
      */
-    private static Optional<TextFile> unmarked(byte[] file, Charset charset, int at) {
+    private static Optional<TextFile> detectUtf16WithoutBom(byte[] file, Charset charset, int at) {
         int zeros = 0;
         for (int i = at; i < file.length; i += 2) {
             zeros += file[i] == 0 ? 1 : 0;
@@ -133,9 +133,9 @@ record TextFile(byte[] file, int start, Charset charset) {
     }
 
     /** Returns empty if the file has bytes that are invalid in this encoding. */
-    static Optional<TextFile> strict(byte[] file, Charset charset) {
+    static Optional<TextFile> tryDecode(byte[] file, Charset charset) {
         try {
-            sum(new InputStreamReader(new ByteArrayInputStream(file), charset.newDecoder()), String::length);
+            sumOverChunks(new InputStreamReader(new ByteArrayInputStream(file), charset.newDecoder()), String::length);
             return Optional.of(new TextFile(file, charset));
         } catch (IOException malformed) {
             return Optional.empty();
@@ -143,21 +143,23 @@ record TextFile(byte[] file, int start, Charset charset) {
     }
 
     /** Detects damaged UTF-8, in which most non-ASCII characters are still valid. */
-    private static Optional<TextFile> damaged(byte[] file) {
+    private static Optional<TextFile> detectDamagedUtf8(byte[] file) {
         var text = new TextFile(file, StandardCharsets.UTF_8);
-        long broken = text.sum(
-                piece -> piece.chars().filter(each -> each == CellText.BROKEN).count());
-        long right = text.nonAsciiChars() - broken;
-        return right > 2 * broken ? Optional.of(text) : Optional.empty();
+        long invalid = text.sumOverChunks(chunk -> chunk.chars()
+                .filter(each -> each == CellText.REPLACEMENT_CHARACTER)
+                .count());
+        long valid = text.nonAsciiChars() - invalid;
+        return valid > 2 * invalid ? Optional.of(text) : Optional.empty();
     }
 
     long nonAsciiChars() {
-        return sum(piece -> piece.chars().filter(each -> each > ASCII_MAX).count());
+        return sumOverChunks(
+                chunk -> chunk.chars().filter(each -> each > ASCII_MAX).count());
     }
 
     /** Returns the total length of the matches in the text. */
-    long charsIn(Pattern words) {
-        return sum(piece -> words.matcher(piece)
+    long countMatchedChars(Pattern words) {
+        return sumOverChunks(chunk -> words.matcher(chunk)
                 .results()
                 .mapToLong(word -> word.end() - word.start())
                 .sum());

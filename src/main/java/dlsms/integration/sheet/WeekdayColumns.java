@@ -17,14 +17,15 @@ public final class WeekdayColumns {
     public static final List<Column> ALL = Stream.concat(
                     Stream.of(DayOfWeek.values()).map(day -> day.name().toLowerCase(Locale.ROOT)),
                     Stream.of("monday_to_thursday", "monday_to_friday", "saturday_to_sunday"))
-            .map(name -> Column.titledOnly(name))
+            .map(name -> Column.withTitlesOnly(name))
             .toList();
 
     private static final Map<Set<DayOfWeek>, String> NAMES =
             ALL.stream().collect(Collectors.toMap(column -> days(column.name()), Column::name));
 
     /** Matches the date in the titles of LibCal's weekly view, such as "Nov 05 Sunday". */
-    private static final Pattern DATE = Pattern.compile("^" + DayNames.MONTH + " [0-9]{1,2}", Pattern.CASE_INSENSITIVE);
+    private static final Pattern DATE =
+            Pattern.compile("^" + DayNames.MONTH_REGEX + " [0-9]{1,2}", Pattern.CASE_INSENSITIVE);
 
     private static final int TITLE_CHARS_MAX = 40;
 
@@ -32,25 +33,27 @@ public final class WeekdayColumns {
 
     /** Returns the weekdays that a title or a column's name stands for. */
     public static Set<DayOfWeek> days(String title) {
-        return title.length() > TITLE_CHARS_MAX ? Set.of() : Set.copyOf(TimeCells.weekdays(title.replace('_', ' ')));
+        return title.length() > TITLE_CHARS_MAX
+                ? Set.of()
+                : Set.copyOf(TimeCells.parseWeekdays(title.replace('_', ' ')));
     }
 
     /** A row with a single weekday is a data row of an ordinary table, not the header of a grid. */
-    static boolean formGrid(Collection<String> names) {
+    static boolean isGrid(Collection<String> names) {
         return NAMES.values().stream().filter(names::contains).count() > 1;
     }
 
     /** Returns the names of a grid's columns by position. Titles with dates count only if they cover a whole week. */
-    static Map<Integer, String> in(List<String> titles) {
+    static Map<Integer, String> detect(List<String> titles) {
         boolean isDatedWeek = titles.stream().filter(DATE.asPredicate()).count() == DayOfWeek.values().length;
         Map<Integer, String> found = new HashMap<>();
-        for (int place = 0; place < titles.size(); place++) {
-            String title = titles.get(place);
+        for (int position = 0; position < titles.size(); position++) {
+            String title = titles.get(position);
             String name = NAMES.get(days(isDatedWeek ? DATE.matcher(title).replaceFirst("") : title));
             if (name != null) {
-                found.put(place, name);
+                found.put(position, name);
             }
         }
-        return formGrid(found.values()) ? found : Map.of();
+        return isGrid(found.values()) ? found : Map.of();
     }
 }

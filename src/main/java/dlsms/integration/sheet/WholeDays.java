@@ -46,26 +46,27 @@ record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEa
         Optional<Duration> length = Optional.ofNullable(event.getDuration())
                 .map(property -> Duration.ofMillis(property.getValue().toMillis()));
         if (!start.hasTime()) {
-            LocalDate first = day(start, zone);
+            LocalDate first = toDate(start, zone);
             return Optional.of(new WholeDays(
                     first,
                     Math.max(
                             1,
-                            end.map(date -> ChronoUnit.DAYS.between(first, day(date, zone)))
+                            end.map(date -> ChronoUnit.DAYS.between(first, toDate(date, zone)))
                                     .or(() -> length.map(Duration::toDays))
                                     .orElse(1L))));
         }
-        LocalDateTime from = clock(start, zone);
-        Optional<LocalDateTime> until = end.map(date -> clock(date, zone)).or(() -> length.map(from::plus));
+        LocalDateTime from = toLocal(start, zone);
+        Optional<LocalDateTime> until = end.map(date -> toLocal(date, zone)).or(() -> length.map(from::plus));
         Optional<WholeDays> local = until.flatMap(to -> between(from, to));
         return local.filter(WholeDays::isExact)
                 .or(() -> isUtc(start)
-                        ? until.flatMap(to -> between(utc(start), utc(start).plus(Duration.between(from, to))))
+                        ? until.flatMap(to -> between(toUtc(start), toUtc(start).plus(Duration.between(from, to))))
                                 .filter(WholeDays::isExact)
                         : Optional.empty())
-                .or(() -> saysAllDay(event)
+                .or(() -> hasAllDayFlag(event)
                         ? until.map(to -> new WholeDays(
-                                nearest(from), Math.max(1, ChronoUnit.DAYS.between(nearest(from), nearest(to)))))
+                                roundToDay(from),
+                                Math.max(1, ChronoUnit.DAYS.between(roundToDay(from), roundToDay(to)))))
                         : Optional.empty())
                 .or(() -> local);
     }
@@ -90,44 +91,44 @@ record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEa
     }
 
     /** Returns whether the event has Outlook's all-day flag, which identifies all-day events from another time zone. */
-    private static boolean saysAllDay(VEvent event) {
+    private static boolean hasAllDayFlag(VEvent event) {
         return Optional.ofNullable(event.getExperimentalProperty("X-MICROSOFT-CDO-ALLDAYEVENT"))
                 .map(RawProperty::getValue)
                 .filter("TRUE"::equalsIgnoreCase)
                 .isPresent();
     }
 
-    private static LocalDate nearest(LocalDateTime time) {
+    private static LocalDate roundToDay(LocalDateTime time) {
         return time.plusHours(HALF_DAY_HOURS).toLocalDate();
     }
 
     /** Returns the day that a calendar date or time refers to, as needed for recurrence rules. */
-    static LocalDate day(ICalDate date, ZoneOffsets zone) {
-        LocalDateTime clock = clock(date, zone);
+    static LocalDate toDate(ICalDate date, ZoneOffsets zone) {
+        LocalDateTime localTime = toLocal(date, zone);
         return isUtc(date)
-                        && !clock.toLocalTime().equals(LocalTime.MIDNIGHT)
-                        && utc(date).toLocalTime().equals(LocalTime.MIDNIGHT)
-                ? utc(date).toLocalDate()
-                : clock.toLocalDate();
+                        && !localTime.toLocalTime().equals(LocalTime.MIDNIGHT)
+                        && toUtc(date).toLocalTime().equals(LocalTime.MIDNIGHT)
+                ? toUtc(date).toLocalDate()
+                : localTime.toLocalDate();
     }
 
     private static boolean isUtc(ICalDate date) {
         return date.getRawComponents() != null && date.getRawComponents().isUtc();
     }
 
-    private static LocalDateTime utc(ICalDate date) {
+    private static LocalDateTime toUtc(ICalDate date) {
         return LocalDateTime.ofInstant(date.toInstant(), ZoneOffset.UTC);
     }
 
     /** Converts a calendar time to local time. A time with a named time zone is taken as written. */
-    private static LocalDateTime clock(ICalDate date, ZoneOffsets zone) {
-        DateTimeComponents typed = date.getRawComponents();
-        if (typed == null) {
+    private static LocalDateTime toLocal(ICalDate date, ZoneOffsets zone) {
+        DateTimeComponents components = date.getRawComponents();
+        if (components == null) {
             return LocalDateTime.ofInstant(date.toInstant(), ZoneId.systemDefault());
         }
-        return typed.isUtc()
-                ? zone.local(date.toInstant())
-                : LocalDate.of(typed.getYear(), typed.getMonth(), typed.getDate())
-                        .atTime(typed.getHour(), typed.getMinute());
+        return components.isUtc()
+                ? zone.toLocal(date.toInstant())
+                : LocalDate.of(components.getYear(), components.getMonth(), components.getDate())
+                        .atTime(components.getHour(), components.getMinute());
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class XlsxCell {
 
     /** Excel's maximum precision. */
-    private static final MathContext DIGITS = new MathContext(15);
+    private static final MathContext EXCEL_PRECISION = new MathContext(15);
 
     /** A longer value stays as written, and a number with more decimal places keeps its exponent. */
     private static final int NUMBER_CHARS_MAX = 100;
@@ -25,7 +25,7 @@ final class XlsxCell {
     private static final int SERIAL_DAYS_MAX = 2_958_466;
 
     /** Matches Excel's escape sequences for tab, line feed and carriage return. */
-    private static final Pattern ESCAPED_BLANK = Pattern.compile("_x000[9AD]_");
+    private static final Pattern ESCAPED_WHITESPACE = Pattern.compile("_x000[9AD]_");
 
     /** Matches an ISO date-time, which some programs write instead of a serial number. */
     private static final Pattern ISO_TIME =
@@ -34,9 +34,9 @@ final class XlsxCell {
     /** A date before this year means that the cell holds only a time of day. */
     private static final int FIRST_YEAR = 1905;
 
-    private static final int DAY_MILLIS = 86_400_000;
-    private static final int DAY_MINUTES = 1_440;
-    private static final int HOUR_MINUTES = 60;
+    private static final int MILLIS_PER_DAY = 86_400_000;
+    private static final int MINUTES_PER_DAY = 1_440;
+    private static final int MINUTES_PER_HOUR = 60;
 
     private XlsxCell() {}
 
@@ -44,12 +44,13 @@ final class XlsxCell {
     static String ofText(String text) {
         if (text.indexOf(':') > 0 && ISO_TIME.matcher(text).matches()) {
             try {
-                return dateTime(LocalDateTime.parse(text));
+                return formatDateTime(LocalDateTime.parse(text));
             } catch (DateTimeException noSuchDate) {
                 return text;
             }
         }
-        return CellText.read(text.contains("_x") ? ESCAPED_BLANK.matcher(text).replaceAll(" ") : text);
+        return CellText.clean(
+                text.contains("_x") ? ESCAPED_WHITESPACE.matcher(text).replaceAll(" ") : text);
     }
 
     /**
@@ -58,24 +59,26 @@ final class XlsxCell {
      * @param epoch the day with the serial number 0
      */
     static String ofNumber(String value, XlsxFormat format, LocalDate epoch) {
-        boolean isPlain = value.length() <= DIGITS.getPrecision() && !value.startsWith("0") && CellText.isDigits(value);
+        boolean isPlain =
+                value.length() <= EXCEL_PRECISION.getPrecision() && !value.startsWith("0") && CellText.isDigits(value);
         if (isPlain && format.equals(XlsxFormat.GENERAL)) {
             return value;
         }
         if (value.length() > NUMBER_CHARS_MAX || !NUMBER.matcher(value).matches()) {
-            return CellText.read(value);
+            return CellText.clean(value);
         }
         var exact = new BigDecimal(value);
         boolean isSerial = format.kind() != XlsxFormat.Kind.NUMBER && Math.abs(exact.doubleValue()) < SERIAL_DAYS_MAX;
         if (!isSerial) {
-            return number(exact, format.digits());
+            return formatNumber(exact, format.paddedDigits());
         }
         return format.kind() != XlsxFormat.Kind.DATE
-                ? time(exact)
-                : dateTime(epoch.atStartOfDay().plus(Math.round(exact.doubleValue() * DAY_MILLIS), ChronoUnit.MILLIS));
+                ? formatTime(exact)
+                : formatDateTime(
+                        epoch.atStartOfDay().plus(Math.round(exact.doubleValue() * MILLIS_PER_DAY), ChronoUnit.MILLIS));
     }
 
-    private static String dateTime(LocalDateTime moment) {
+    private static String formatDateTime(LocalDateTime moment) {
         LocalDateTime minute = moment.plusSeconds(30).truncatedTo(ChronoUnit.MINUTES);
         if (minute.getYear() < FIRST_YEAR) {
             return minute.toLocalTime().toString();
@@ -86,22 +89,23 @@ final class XlsxCell {
     }
 
     /** Formats a fraction of a day as a time; a whole day is 24:00. For a date with a time, formats only the time. */
-    private static String time(BigDecimal days) {
+    private static String formatTime(BigDecimal days) {
         double shown = days.doubleValue() < 2 ? days.doubleValue() : days.doubleValue() % 1;
-        long minutes = Math.round(shown * DAY_MINUTES);
-        return "%02d:%02d".formatted(minutes / HOUR_MINUTES, minutes % HOUR_MINUTES);
+        long minutes = Math.round(shown * MINUTES_PER_DAY);
+        return "%02d:%02d".formatted(minutes / MINUTES_PER_HOUR, minutes % MINUTES_PER_HOUR);
     }
 
     /**
      * Formats a number. If Excel has lost digits, keeps the scientific notation, such as 1.2E+16, so that the loss is
      * visible.
      */
-    private static String number(BigDecimal exact, int digits) {
-        BigDecimal kept = exact.round(DIGITS).stripTrailingZeros();
-        if (kept.precision() - kept.scale() > DIGITS.getPrecision() || kept.scale() > NUMBER_CHARS_MAX) {
-            return kept.toString();
+    private static String formatNumber(BigDecimal exact, int digits) {
+        BigDecimal rounded = exact.round(EXCEL_PRECISION).stripTrailingZeros();
+        if (rounded.precision() - rounded.scale() > EXCEL_PRECISION.getPrecision()
+                || rounded.scale() > NUMBER_CHARS_MAX) {
+            return rounded.toString();
         }
-        String number = kept.toPlainString();
+        String number = rounded.toPlainString();
         return "0".repeat(Math.max(0, digits - number.length())) + number;
     }
 }

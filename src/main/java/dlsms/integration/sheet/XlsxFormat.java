@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /**
  * What a cell's number format says about its value.
  *
- * @param digits the length to which a number is padded with leading zeros
+ * @param paddedDigits the length to which a number is padded with leading zeros
  * @param code the {@link NumberFormatCode}, or an empty string if the format shows nothing but the value
  */
-record XlsxFormat(Kind kind, int digits, String code) {
+record XlsxFormat(Kind kind, int paddedDigits, String code) {
 
     enum Kind {
         NUMBER,
@@ -29,35 +29,35 @@ record XlsxFormat(Kind kind, int digits, String code) {
     private static final int CODE_CHARS_MAX = 255;
 
     /** Matches a number format that pads with leading zeros. */
-    private static final Pattern ZEROS = Pattern.compile("0{2,64}");
+    private static final Pattern ZERO_PADDING = Pattern.compile("0{2,64}");
 
     /**
      * Matches the parts of a number format that don't affect the value: literal text, colours and locales, but not
      * elapsed time such as [h].
      */
-    private static final Pattern NO_CODE = Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
+    private static final Pattern DECORATION = Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
 
-    private static final Pattern DATE = Pattern.compile("[yd]|mmm", Pattern.CASE_INSENSITIVE);
-    private static final Pattern TIME = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
+    private static final Pattern DATE_CODE = Pattern.compile("[yd]|mmm", Pattern.CASE_INSENSITIVE);
+    private static final Pattern TIME_CODE = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
 
     /** The ids of built-in date formats. Those from 27 on belong to Chinese, Japanese and Korean Excel. */
-    private static final Set<Integer> DATES =
+    private static final Set<Integer> DATE_FORMAT_IDS =
             Set.of(14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58);
 
-    private static final Set<Integer> TIMES = Set.of(18, 19, 32, 33, 34, 35, 45, 46, 47, 55, 56);
+    private static final Set<Integer> TIME_FORMAT_IDS = Set.of(18, 19, 32, 33, 34, 35, 45, 46, 47, 55, 56);
 
-    private static final Set<Integer> SHORT_TIMES = Set.of(20, 21);
-    private static final Set<Integer> TWO_DECIMALS = Set.of(2, 4, 39, 40);
+    private static final Set<Integer> SHORT_TIME_FORMAT_IDS = Set.of(20, 21);
+    private static final Set<Integer> TWO_DECIMAL_FORMAT_IDS = Set.of(2, 4, 39, 40);
 
     /** Reads a workbook's styles, and returns the format of each cell style. */
-    static List<XlsxFormat> ofStyles(XmlPart xml) throws IOException {
+    static List<XlsxFormat> readStyles(XmlPart xml) throws IOException {
         var defined = new HashMap<Integer, XlsxFormat>();
         List<Integer> styles = new ArrayList<>();
-        while (xml.nextInside(XmlPart.ROOT)) {
-            if (xml.is("numFmt")) {
+        while (xml.nextInside(XmlPart.ROOT_DEPTH)) {
+            if (xml.hasName("numFmt")) {
                 defined.putIfAbsent(xml.number("numFmtId", 0), ofCode(xml.attribute("formatCode")));
                 FileLimit.STYLES.check(defined.size());
-            } else if (xml.is("cellXfs")) {
+            } else if (xml.hasName("cellXfs")) {
                 int list = xml.depth();
                 while (xml.nextInside(list, "xf")) {
                     styles.add(xml.number("numFmtId", 0));
@@ -65,25 +65,25 @@ record XlsxFormat(Kind kind, int digits, String code) {
                 }
             }
         }
-        TWO_DECIMALS.forEach(id -> defined.putIfAbsent(id, ofCode("0.00")));
-        DATES.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0, "")));
-        TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0, "")));
-        SHORT_TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.SHORT_TIME, 0, "")));
+        TWO_DECIMAL_FORMAT_IDS.forEach(id -> defined.putIfAbsent(id, ofCode("0.00")));
+        DATE_FORMAT_IDS.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0, "")));
+        TIME_FORMAT_IDS.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0, "")));
+        SHORT_TIME_FORMAT_IDS.forEach(id -> defined.put(id, new XlsxFormat(Kind.SHORT_TIME, 0, "")));
         return styles.stream().map(id -> defined.getOrDefault(id, GENERAL)).toList();
     }
 
     /** Interprets the section of a format code that applies to positive numbers. */
     private static XlsxFormat ofCode(String code) {
         String start = code.substring(0, Math.min(code.length(), CODE_CHARS_MAX));
-        String section = NO_CODE.matcher(start).replaceAll("").split(";", 2)[0];
-        if (DATE.matcher(section).find()) {
+        String section = DECORATION.matcher(start).replaceAll("").split(";", 2)[0];
+        if (DATE_CODE.matcher(section).find()) {
             return new XlsxFormat(Kind.DATE, 0, "");
         }
-        if (TIME.matcher(section).find()) {
+        if (TIME_CODE.matcher(section).find()) {
             return new XlsxFormat(section.matches("h:mm(:ss)?") ? Kind.SHORT_TIME : Kind.TIME, 0, "");
         }
         return start.equalsIgnoreCase("General")
                 ? GENERAL
-                : new XlsxFormat(Kind.NUMBER, ZEROS.matcher(section).matches() ? section.length() : 0, start);
+                : new XlsxFormat(Kind.NUMBER, ZERO_PADDING.matcher(section).matches() ? section.length() : 0, start);
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /** Reads the rows of one sheet of an Excel file. A formula yields the result that was saved with it. */
 record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budget) implements RawRows {
 
-    private static final int LETTERS = 26;
+    private static final int ALPHABET_SIZE = 26;
 
     @Override
     public String format() {
@@ -18,12 +18,12 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
     @Override
     public Optional<Failure> read(Predicate<Row> visitor) throws IOException {
         try (XmlPart xml = workbook.open(part)) {
-            boolean isWanted = xml.nextInside(XmlPart.ROOT, "sheetData");
-            int data = xml.depth();
+            boolean shouldContinue = xml.nextInside(XmlPart.ROOT_DEPTH, "sheetData");
+            int dataDepth = xml.depth();
             int number = 0;
-            while (isWanted && xml.nextInside(data, "row")) {
+            while (shouldContinue && xml.nextInside(dataDepth, "row")) {
                 number = xml.number("r", number + 1);
-                isWanted = visitor.test(row(xml, number));
+                shouldContinue = visitor.test(readRow(xml, number));
             }
         }
         return Optional.empty();
@@ -38,48 +38,51 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         return !found.get();
     }
 
-    private Row row(XmlPart xml, int number) throws IOException {
+    private Row readRow(XmlPart xml, int number) throws IOException {
         var row = new RowBuilder(budget);
         boolean isHidden = xml.isTrue("hidden");
-        int element = xml.depth();
-        int place = -1;
-        while (xml.nextInside(element, "c")) {
-            place = place(xml.attribute("r"), place + 1);
-            readCell(xml, row, place);
+        int elementDepth = xml.depth();
+        int position = -1;
+        while (xml.nextInside(elementDepth, "c")) {
+            position = columnIndex(xml.attribute("r"), position + 1);
+            readCell(xml, row, position);
         }
         return row.build(number, isHidden, 0);
     }
 
     /** Returns the column of a reference such as AB12, counted from 0. Stops counting once it is past the limit. */
-    private static int place(String reference, int fallback) {
+    private static int columnIndex(String reference, int fallback) {
         int column = 0;
         for (int at = 0; at < reference.length() && column <= FileLimit.COLUMNS.max(); at++) {
             char letter = Character.toUpperCase(reference.charAt(at));
             if (letter >= 'A' && letter <= 'Z') {
-                column = column * LETTERS + letter - 'A' + 1;
+                column = column * ALPHABET_SIZE + letter - 'A' + 1;
             }
         }
         return column == 0 ? fallback : column - 1;
     }
 
-    private void readCell(XmlPart xml, RowBuilder row, int place) throws IOException {
+    private void readCell(XmlPart xml, RowBuilder row, int position) throws IOException {
         String type = xml.attribute("t");
         XlsxFormat format = workbook.format(xml.number("s", -1));
-        Value value = value(xml);
+        Value value = readValue(xml);
         if (value.isFormula() && value.text().equals("0") && format.kind() == XlsxFormat.Kind.NUMBER) {
-            row.set(place, text(type, "0", XlsxFormat.GENERAL)); // no format may disguise a failed lookup as an ID
+            row.set(
+                    position,
+                    cellText(type, "0", XlsxFormat.GENERAL)); // no format may disguise a failed lookup as an ID
             return;
         }
-        String text = value.text().isEmpty() ? "" : text(type, value.text(), format);
-        row.set(place, text);
+        String text = value.text().isEmpty() ? "" : cellText(type, value.text(), format);
+        row.set(position, text);
         if (format.kind() == XlsxFormat.Kind.SHORT_TIME
                 && (type.isEmpty() || type.equals("n"))
                 && text.startsWith("0")) {
-            row.show(place, () -> text.substring(1));
+            row.setFormatted(position, () -> text.substring(1));
         } else if (!text.isEmpty() && !format.code().isEmpty()) {
             switch (type) {
-                case "", "n" -> row.show(place, () -> NumberFormatCode.showNumber(format.code(), text));
-                case "s", "str", "inlineStr" -> row.show(place, () -> NumberFormatCode.showText(format.code(), text));
+                case "", "n" -> row.setFormatted(position, () -> NumberFormatCode.formatNumber(format.code(), text));
+                case "s", "str", "inlineStr" ->
+                    row.setFormatted(position, () -> NumberFormatCode.formatText(format.code(), text));
                 default -> {} // formats don't apply to booleans and errors
             }
         }
@@ -87,25 +90,25 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
 
     private record Value(String text, boolean isFormula) {}
 
-    private static Value value(XmlPart xml) throws IOException {
+    private static Value readValue(XmlPart xml) throws IOException {
         boolean isFormula = false;
         String value = "";
-        int element = xml.depth();
-        while (xml.nextInside(element)) {
-            if (xml.is("f")) {
+        int elementDepth = xml.depth();
+        while (xml.nextInside(elementDepth)) {
+            if (xml.hasName("f")) {
                 isFormula = true;
-            } else if (xml.is("v")) {
+            } else if (xml.hasName("v")) {
                 value = xml.text();
-            } else if (xml.is("is")) {
-                value = xml.richText();
+            } else if (xml.hasName("is")) {
+                value = xml.readRichText();
             }
         }
         return new Value(value, isFormula);
     }
 
-    private String text(String type, String value, XlsxFormat format) throws IOException {
+    private String cellText(String type, String value, XlsxFormat format) throws IOException {
         return switch (type) {
-            case "", "n" -> workbook.number(value, format);
+            case "", "n" -> workbook.formatNumber(value, format);
             case "s" -> workbook.sharedString(XmlPart.number(value));
             case "b" -> Boolean.toString(XmlPart.number(value) != 0);
             default -> XlsxCell.ofText(value);

@@ -18,7 +18,7 @@ final class XlsxWorkbook {
 
     private final ZipParts parts;
     private final ReadBudget budget;
-    private final PackedTexts strings;
+    private final PackedStrings sharedStrings;
     private List<XlsxFormat> styles = List.of();
     private LocalDate epoch = EPOCH_1900;
 
@@ -27,7 +27,7 @@ final class XlsxWorkbook {
     private XlsxWorkbook(ZipParts parts, ReadBudget budget) {
         this.parts = parts;
         this.budget = budget;
-        this.strings = new PackedTexts(budget);
+        this.sharedStrings = new PackedStrings(budget);
     }
 
     /** Returns the visible sheets, without reading their rows yet. */
@@ -45,9 +45,9 @@ final class XlsxWorkbook {
         String stringsPart = "xl/sharedStrings.xml";
         String stylesPart = "xl/styles.xml";
         try (XmlPart xml = open("[Content_Types].xml")) {
-            while (xml.nextInside(XmlPart.ROOT, "Override")) {
+            while (xml.nextInside(XmlPart.ROOT_DEPTH, "Override")) {
                 String type = xml.attribute("ContentType");
-                String part = resolve("", name(xml, "PartName"));
+                String part = resolve("", nameAttribute(xml, "PartName"));
                 if (type.endsWith(".sheet.main+xml") || type.endsWith(".sheet.macroEnabled.main+xml")) {
                     workbookPart = part;
                 } else if (type.endsWith(".spreadsheetml.sharedStrings+xml")) {
@@ -64,13 +64,14 @@ final class XlsxWorkbook {
         Map<String, String> targets = readRelationships(part);
         List<RawRows> sheets = new ArrayList<>();
         try (XmlPart xml = open(part)) {
-            while (xml.nextInside(XmlPart.ROOT)) {
-                if (xml.is("workbookPr") && xml.isTrue("date1904")) {
+            while (xml.nextInside(XmlPart.ROOT_DEPTH)) {
+                if (xml.hasName("workbookPr") && xml.isTrue("date1904")) {
                     epoch = EPOCH_1904;
-                } else if (xml.is("sheet") && !Set.of("hidden", "veryHidden").contains(xml.attribute("state"))) {
-                    budget.spend(FileLimit.SHEETS, 1);
+                } else if (xml.hasName("sheet")
+                        && !Set.of("hidden", "veryHidden").contains(xml.attribute("state"))) {
+                    budget.consume(FileLimit.SHEETS, 1);
                     String target = targets.getOrDefault(xml.attribute("id"), "");
-                    sheets.add(new XlsxRows(this, name(xml, "name"), target, budget));
+                    sheets.add(new XlsxRows(this, nameAttribute(xml, "name"), target, budget));
                 }
             }
         }
@@ -85,15 +86,15 @@ final class XlsxWorkbook {
         String folder = part.substring(0, part.lastIndexOf('/') + 1);
         var targets = new HashMap<String, String>();
         try (XmlPart xml = open(folder + "_rels/" + part.substring(folder.length()) + ".rels")) {
-            while (xml.nextInside(XmlPart.ROOT, "Relationship")) {
-                targets.put(name(xml, "Id"), resolve(folder, name(xml, "Target")));
+            while (xml.nextInside(XmlPart.ROOT_DEPTH, "Relationship")) {
+                targets.put(nameAttribute(xml, "Id"), resolve(folder, nameAttribute(xml, "Target")));
                 FileLimit.ZIP_ENTRIES.check(targets.size());
             }
         }
         return targets;
     }
 
-    private static String name(XmlPart xml, String attribute) {
+    private static String nameAttribute(XmlPart xml, String attribute) {
         String name = xml.attribute(attribute);
         FileLimit.NAME_CHARS.check(name.length());
         return name;
@@ -105,7 +106,7 @@ final class XlsxWorkbook {
 
     private void readStyles(String part) {
         try (XmlPart xml = open(part)) {
-            styles = XlsxFormat.ofStyles(xml);
+            styles = XlsxFormat.readStyles(xml);
         } catch (IOException missingOrDamaged) {
             // The table is still usable, but its dates are read as numbers.
         }
@@ -114,9 +115,9 @@ final class XlsxWorkbook {
     private void readStrings(String part) throws IOException {
         if (parts.has(part)) {
             try (XmlPart xml = open(part)) {
-                while (xml.nextInside(XmlPart.ROOT, "si")) {
-                    budget.spend(FileLimit.SHARED_STRINGS, 1);
-                    strings.add(XlsxCell.ofText(xml.richText()));
+                while (xml.nextInside(XmlPart.ROOT_DEPTH, "si")) {
+                    budget.consume(FileLimit.SHARED_STRINGS, 1);
+                    sharedStrings.add(XlsxCell.ofText(xml.readRichText()));
                 }
             }
         }
@@ -127,11 +128,11 @@ final class XlsxWorkbook {
     }
 
     String sharedString(int index) throws IOException {
-        if (index < 0 || index >= strings.size()) {
+        if (index < 0 || index >= sharedStrings.size()) {
             throw new IOException("no shared string " + index);
         }
-        String text = strings.get(index);
-        budget.spend(FileLimit.UNPACKED_BYTES, text.length());
+        String text = sharedStrings.get(index);
+        budget.consume(FileLimit.UNPACKED_BYTES, text.length());
         return text;
     }
 
@@ -139,7 +140,7 @@ final class XlsxWorkbook {
         return style >= 0 && style < styles.size() ? styles.get(style) : XlsxFormat.GENERAL;
     }
 
-    String number(String value, XlsxFormat format) {
+    String formatNumber(String value, XlsxFormat format) {
         return XlsxCell.ofNumber(value, format, epoch);
     }
 }

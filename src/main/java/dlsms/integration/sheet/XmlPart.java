@@ -25,12 +25,12 @@ import javax.xml.stream.XMLStreamReader;
 final class XmlPart implements Closeable {
 
     /** The depth of the root element. */
-    static final int ROOT = 1;
+    static final int ROOT_DEPTH = 1;
 
     private static final int DECLARATION_BYTES_MAX = 128;
     private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
 
-    private final TokenReader text;
+    private final TokenLimitReader text;
     private final XMLStreamReader parser;
     private final Set<String> names = new HashSet<>();
     private int namesChars;
@@ -38,7 +38,7 @@ final class XmlPart implements Closeable {
 
     /** Opens the part and moves to its root element. */
     XmlPart(InputStream part) throws IOException {
-        text = new TokenReader(decoded(new BufferedInputStream(part)), FileLimit.XML_TOKEN_CHARS);
+        text = new TokenLimitReader(openReader(new BufferedInputStream(part)), FileLimit.XML_TOKEN_CHARS);
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty("jdk.xml.dtd.support", "deny");
         // These two limits also count each &amp; in the text. Without a DTD there are no other entities.
@@ -50,17 +50,17 @@ final class XmlPart implements Closeable {
         } catch (XMLStreamException e) {
             throw new IOException(e);
         }
-        while (depth < ROOT) {
+        while (depth < ROOT_DEPTH) {
             advance();
         }
     }
 
     /** Decodes the part here, because the parser would print encoding errors to the standard error stream. */
-    private static Reader decoded(BufferedInputStream part) throws IOException {
+    private static Reader openReader(BufferedInputStream part) throws IOException {
         part.mark(DECLARATION_BYTES_MAX);
         byte[] start = part.readNBytes(DECLARATION_BYTES_MAX);
         part.reset();
-        Optional<TextFile> unicode = TextFile.ofByteOrder(start);
+        Optional<TextFile> unicode = TextFile.detectByByteOrder(start);
         if (unicode.isPresent()) {
             part.skipNBytes(unicode.get().start());
             return new InputStreamReader(part, unicode.get().charset());
@@ -74,8 +74,8 @@ final class XmlPart implements Closeable {
     }
 
     /** Moves to the next element within the open element at the given depth. Returns false at the end of the latter. */
-    boolean nextInside(int parent) throws IOException {
-        while (depth >= parent) {
+    boolean nextInside(int parentDepth) throws IOException {
+        while (depth >= parentDepth) {
             if (advance() == XMLStreamConstants.START_ELEMENT) {
                 return true;
             }
@@ -84,16 +84,16 @@ final class XmlPart implements Closeable {
     }
 
     /** Like {@link #nextInside(int)}, but passes over elements with other names. */
-    boolean nextInside(int parent, String name) throws IOException {
-        while (nextInside(parent)) {
-            if (is(name)) {
+    boolean nextInside(int parentDepth, String name) throws IOException {
+        while (nextInside(parentDepth)) {
+            if (hasName(name)) {
                 return true;
             }
         }
         return false;
     }
 
-    boolean is(String name) {
+    boolean hasName(String name) {
         return parser.getLocalName().equals(name);
     }
 
@@ -122,8 +122,8 @@ final class XmlPart implements Closeable {
     /** Reads to the end of the current element, and returns all text in it. */
     String text() throws IOException {
         var all = new StringBuilder();
-        int element = depth;
-        while (depth >= element) {
+        int elementDepth = depth;
+        while (depth >= elementDepth) {
             if (advance() == XMLStreamConstants.CHARACTERS) {
                 all.append(parser.getTextCharacters(), parser.getTextStart(), parser.getTextLength());
                 FileLimit.CELL_CHARS.check(all.length());
@@ -133,13 +133,13 @@ final class XmlPart implements Closeable {
     }
 
     /** Reads to the end of a string element, and returns its formatted runs without the phonetic guides. */
-    String richText() throws IOException {
+    String readRichText() throws IOException {
         var all = new StringBuilder();
-        int element = depth;
-        while (nextInside(element)) {
-            if (is("t")) {
+        int elementDepth = depth;
+        while (nextInside(elementDepth)) {
+            if (hasName("t")) {
                 FileLimit.CELL_CHARS.check(all.append(text()).length());
-            } else if (is("rPh")) {
+            } else if (hasName("rPh")) {
                 text();
             }
         }

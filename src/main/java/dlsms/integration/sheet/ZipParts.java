@@ -18,21 +18,21 @@ import java.util.zip.ZipException;
 final class ZipParts {
 
     // The signatures, lengths and field offsets of the ZIP format's records.
-    private static final int END = 0x06054b50;
+    private static final int END_SIGNATURE = 0x06054b50;
     private static final int END_BYTES = 22;
-    private static final int END_DIRECTORY = 16;
+    private static final int END_DIRECTORY_OFFSET = 16;
     private static final int LOCATOR_BYTES = 20;
     private static final int LOCATOR_END64 = 8;
     private static final int END64_DIRECTORY = 48;
-    private static final int ENTRY = 0x02014b50;
+    private static final int ENTRY_SIGNATURE = 0x02014b50;
     private static final int ENTRY_BYTES = 46;
     private static final int ENTRY_METHOD = 10;
-    private static final int ENTRY_PACKED_SIZE = 20;
+    private static final int ENTRY_COMPRESSED_SIZE = 20;
     private static final int ENTRY_SIZE = 24;
     private static final int ENTRY_NAME_LENGTH = 28;
     private static final int ENTRY_EXTRA_LENGTH = 30;
     private static final int ENTRY_COMMENT_LENGTH = 32;
-    private static final int ENTRY_LOCAL = 42;
+    private static final int ENTRY_LOCAL_HEADER = 42;
     private static final int LOCAL_BYTES = 30;
     private static final int LOCAL_NAME_LENGTH = 26;
     private static final int LOCAL_EXTRA_LENGTH = 28;
@@ -40,22 +40,22 @@ final class ZipParts {
     private static final int EXTRA_ZIP64 = 1;
 
     /** Marks a field whose value is in a ZIP64 record. */
-    private static final long IN_ZIP64 = 0xFFFF_FFFFL;
+    private static final long ZIP64_MARKER = 0xFFFF_FFFFL;
 
     private final byte[] file;
     private final ReadBudget budget;
-    private final Map<String, Long> entries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER); // directory positions
+    private final Map<String, Long> entryOffsets = new TreeMap<>(String.CASE_INSENSITIVE_ORDER); // directory positions
 
     ZipParts(byte[] file, ReadBudget budget) throws ZipException {
         this.file = file;
         this.budget = budget;
-        long entry = directory();
-        while (read32(entry) == ENTRY) {
-            budget.spend(FileLimit.ZIP_ENTRIES, 1);
+        long entry = findDirectory();
+        while (read32(entry) == ENTRY_SIGNATURE) {
+            budget.consume(FileLimit.ZIP_ENTRIES, 1);
             int length = read16(entry + ENTRY_NAME_LENGTH);
             FileLimit.NAME_CHARS.check(length);
-            String name = new String(file, checked(entry + ENTRY_BYTES, length), length, StandardCharsets.UTF_8);
-            entries.putIfAbsent(name.replace('\\', '/'), entry);
+            String name = new String(file, checkBounds(entry + ENTRY_BYTES, length), length, StandardCharsets.UTF_8);
+            entryOffsets.putIfAbsent(name.replace('\\', '/'), entry);
             entry += ENTRY_BYTES + length + read16(entry + ENTRY_EXTRA_LENGTH) + read16(entry + ENTRY_COMMENT_LENGTH);
         }
     }
@@ -64,17 +64,17 @@ final class ZipParts {
         return file.length > 1 && file[0] == 'P' && file[1] == 'K';
     }
 
-    private long directory() throws ZipException {
+    private long findDirectory() throws ZipException {
         long end = file.length - END_BYTES;
-        while (read32(end) != END) {
+        while (read32(end) != END_SIGNATURE) {
             end -= 1; // a comment may follow the record
         }
-        long start = read32(end + END_DIRECTORY);
-        return start == IN_ZIP64 ? read64(read64(end - LOCATOR_BYTES + LOCATOR_END64) + END64_DIRECTORY) : start;
+        long start = read32(end + END_DIRECTORY_OFFSET);
+        return start == ZIP64_MARKER ? read64(read64(end - LOCATOR_BYTES + LOCATOR_END64) + END64_DIRECTORY) : start;
     }
 
     boolean has(String name) {
-        return entries.containsKey(name);
+        return entryOffsets.containsKey(name);
     }
 
     /** Opens an entry. Its real size counts against the limit, whatever size the archive declares. */
@@ -82,28 +82,29 @@ final class ZipParts {
         if (!has(name)) {
             throw new ZipException("no entry " + name);
         }
-        long entry = entries.get(name);
-        long local = wideField(entry, ENTRY_LOCAL);
-        long size = wideField(entry, ENTRY_PACKED_SIZE);
+        long entry = entryOffsets.get(name);
+        long local = readWideField(entry, ENTRY_LOCAL_HEADER);
+        long size = readWideField(entry, ENTRY_COMPRESSED_SIZE);
         long start = local + LOCAL_BYTES + read16(local + LOCAL_NAME_LENGTH) + read16(local + LOCAL_EXTRA_LENGTH);
-        var packed = new ByteArrayInputStream(file, checked(start, size), (int) size);
+        var compressed = new ByteArrayInputStream(file, checkBounds(start, size), (int) size);
         return switch (read16(entry + ENTRY_METHOD)) {
             case ZipEntry.STORED -> {
-                budget.spend(FileLimit.UNPACKED_BYTES, size);
-                yield packed;
+                budget.consume(FileLimit.UNPACKED_BYTES, size);
+                yield compressed;
             }
-            case ZipEntry.DEFLATED -> new Unpacked(packed);
+            case ZipEntry.DEFLATED -> new BudgetedInflaterStream(compressed);
             default -> throw new ZipException("unknown compression of " + name);
         };
     }
 
     /** Reads a field that may have moved to the ZIP64 extra field, which lists only the moved ones. */
-    private long wideField(long entry, int field) throws ZipException {
-        if (read32(entry + field) != IN_ZIP64) {
+    private long readWideField(long entry, int field) throws ZipException {
+        if (read32(entry + field) != ZIP64_MARKER) {
             return read32(entry + field);
         }
-        int skipped = read32(entry + ENTRY_SIZE) == IN_ZIP64 ? Long.BYTES : 0;
-        skipped += field == ENTRY_LOCAL && read32(entry + ENTRY_PACKED_SIZE) == IN_ZIP64 ? Long.BYTES : 0;
+        int skipped = read32(entry + ENTRY_SIZE) == ZIP64_MARKER ? Long.BYTES : 0;
+        skipped +=
+                field == ENTRY_LOCAL_HEADER && read32(entry + ENTRY_COMPRESSED_SIZE) == ZIP64_MARKER ? Long.BYTES : 0;
         long extra = entry + ENTRY_BYTES + read16(entry + ENTRY_NAME_LENGTH);
         long end = extra + read16(entry + ENTRY_EXTRA_LENGTH);
         while (extra < end) {
@@ -116,7 +117,7 @@ final class ZipParts {
     }
 
     private int read16(long position) throws ZipException {
-        int at = checked(position, Short.BYTES);
+        int at = checkBounds(position, Short.BYTES);
         return Byte.toUnsignedInt(file[at]) | Byte.toUnsignedInt(file[at + 1]) << Byte.SIZE;
     }
 
@@ -128,19 +129,19 @@ final class ZipParts {
         return read32(position) | read32(position + Integer.BYTES) << Integer.SIZE;
     }
 
-    private int checked(long position, long length) throws ZipException {
+    private int checkBounds(long position, long length) throws ZipException {
         if (position < 0 || length < 0 || position > file.length - length) {
             throw new ZipException("position outside of the archive");
         }
         return (int) position;
     }
 
-    private final class Unpacked extends InflaterInputStream {
+    private final class BudgetedInflaterStream extends InflaterInputStream {
 
         private long counted;
 
-        Unpacked(InputStream packed) {
-            super(packed, new Inflater(true));
+        BudgetedInflaterStream(InputStream compressed) {
+            super(compressed, new Inflater(true));
         }
 
         @Override
@@ -148,7 +149,7 @@ final class ZipParts {
             int read = super.read(buffer, offset, length);
             // Empty blocks take time although they produce no bytes.
             long total = Math.max(inf.getBytesRead(), inf.getBytesWritten());
-            budget.spend(FileLimit.UNPACKED_BYTES, total - counted);
+            budget.consume(FileLimit.UNPACKED_BYTES, total - counted);
             counted = total;
             return read;
         }

@@ -7,7 +7,7 @@ final class BoundedCount {
 
     private final Limit limit;
     private final int max;
-    private final AtomicInteger taken = new AtomicInteger();
+    private final AtomicInteger count = new AtomicInteger();
 
     BoundedCount(Limit limit) {
         this(limit, limit.max());
@@ -20,24 +20,24 @@ final class BoundedCount {
     }
 
     /** Increments the counter. Returns false, without incrementing, if the limit is reached. */
-    boolean take() {
-        int before = taken.getAndUpdate(now -> now < max ? now + 1 : now);
+    boolean tryAcquire() {
+        int before = count.getAndUpdate(current -> current < max ? current + 1 : current);
         return before < max;
     }
 
-    void giveBack() {
-        taken.decrementAndGet();
+    void release() {
+        count.decrementAndGet();
     }
 
     Limit limit() {
         return limit;
     }
 
-    int taken() {
-        return taken.get();
+    int count() {
+        return count.get();
     }
 
     boolean isFull() {
-        return taken.get() >= max;
+        return count.get() >= max;
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class Connection extends ChannelInboundHandlerAdapter {
 
     /** The interval between checks of a connection. A new connection is closed if nothing arrives within this time. */
-    static final long LOOK_EVERY_SECONDS = 10;
+    static final long CHECK_INTERVAL_SECONDS = 10;
 
     private final BoundedCount watches = new BoundedCount(Limit.WATCHES_PER_CONNECTION);
     private boolean receivedData;
@@ -33,10 +33,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
             context.close(); // the connection is already closed
             return;
         }
-        http2.connection().addListener(new Streams(context, http2));
+        http2.connection().addListener(new StreamListener(context, http2));
         var checks = context.executor()
                 .scheduleWithFixedDelay(
-                        () -> check(context, http2), LOOK_EVERY_SECONDS, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
+                        () -> check(context, http2), CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
         context.channel().closeFuture().addListener(closed -> checks.cancel(false));
     }
 
@@ -79,21 +79,21 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private static void reset(
-            ChannelHandlerContext context, Http2ConnectionHandler http2, Http2Stream stream, Http2Error why) {
-        var own = context.pipeline().context(http2);
-        if (own != null) {
-            http2.resetStream(own, stream.id(), why.code(), own.newPromise());
+            ChannelHandlerContext context, Http2ConnectionHandler http2, Http2Stream stream, Http2Error error) {
+        var handlerContext = context.pipeline().context(http2);
+        if (handlerContext != null) {
+            http2.resetStream(handlerContext, stream.id(), error.code(), handlerContext.newPromise());
         }
     }
 
     /** Observes each stream on the connection's thread, before its headers are processed. */
-    private final class Streams extends Http2ConnectionAdapter {
+    private final class StreamListener extends Http2ConnectionAdapter {
 
         private final ChannelHandlerContext context;
         private final Http2ConnectionHandler http2;
         private final Http2Connection.PropertyKey key;
 
-        Streams(ChannelHandlerContext context, Http2ConnectionHandler http2) {
+        StreamListener(ChannelHandlerContext context, Http2ConnectionHandler http2) {
             this.context = context;
             this.http2 = http2;
             this.key = http2.connection().newKey();
@@ -110,9 +110,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
         @Override
         public void onStreamClosed(Http2Stream stream) {
-            HttpStream known = stream.getProperty(key);
-            if (known != null) {
-                known.isOver();
+            HttpStream httpStream = stream.getProperty(key);
+            if (httpStream != null) {
+                httpStream.notifyEnded();
             }
         }
     }

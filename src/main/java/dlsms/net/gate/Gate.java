@@ -15,10 +15,10 @@ public final class Gate {
     private final Permits permits;
     private final TrustedProxies proxies;
 
-    /** @param files number of files that the process may open */
-    public Gate(TrustedProxies proxies, long files) {
+    /** @param openFilesMax number of files that the process may open */
+    public Gate(TrustedProxies proxies, long openFilesMax) {
         this.proxies = proxies;
-        this.permits = new Permits(files);
+        this.permits = new Permits(openFilesMax);
     }
 
     public Permits permits() {
@@ -26,7 +26,7 @@ public final class Gate {
     }
 
     /** Installs the handler that counts and limits the port's connections and their streams. */
-    public <C extends ServerChannel> C watch(C port) {
+    public <C extends ServerChannel> C install(C port) {
         port.pipeline().addFirst(new ConnectionLimiter());
         return port;
     }
@@ -34,15 +34,15 @@ public final class Gate {
     /**
      * Takes a permit for the call whose headers are being processed on this thread.
      *
-     * @param forwarded the value of the {@code x-forwarded-for} header
+     * @param forwardedFor the value of the {@code x-forwarded-for} header
      */
-    public Arrival arrive(Permits.Kind kind, Optional<String> forwarded) {
-        Optional<HttpStream> stream = HttpStream.takeNewest();
+    public Admission admit(Permits.Kind kind, Optional<String> forwardedFor) {
+        Optional<HttpStream> stream = HttpStream.takeCurrent();
         CallerAddress caller =
-                stream.map(known -> proxies.caller(known.peer(), forwarded)).orElse(CallerAddress.UNKNOWN);
-        Permit permit = permits.begin(kind, caller, stream.map(HttpStream::watches));
-        stream.ifPresent(known -> known.whenOver(permit::giveBack));
-        return new Arrival(caller, permit, stream);
+                stream.map(known -> proxies.caller(known.peer(), forwardedFor)).orElse(CallerAddress.UNKNOWN);
+        Permit permit = permits.acquireStream(kind, caller, stream.map(HttpStream::watches));
+        stream.ifPresent(known -> known.onEnd(permit::release));
+        return new Admission(caller, permit, stream);
     }
 
     /**
@@ -50,31 +50,31 @@ public final class Gate {
      *
      * @param peer remote address of the connection
      */
-    public Arrival arrive(Permits.Kind kind, SocketAddress peer, Optional<String> forwarded) {
-        CallerAddress caller = proxies.caller(peer, forwarded);
-        return new Arrival(caller, permits.begin(kind, caller, Optional.empty()), Optional.empty());
+    public Admission admit(Permits.Kind kind, SocketAddress peer, Optional<String> forwardedFor) {
+        CallerAddress caller = proxies.caller(peer, forwardedFor);
+        return new Admission(caller, permits.acquireStream(kind, caller, Optional.empty()), Optional.empty());
     }
 
     /** Returns the caller's address, as reported by a trusted proxy if there is one. */
-    public CallerAddress caller(SocketAddress peer, Optional<String> forwarded) {
-        return proxies.caller(peer, forwarded);
+    public CallerAddress caller(SocketAddress peer, Optional<String> forwardedFor) {
+        return proxies.caller(peer, forwardedFor);
     }
 
     /** Takes a permit for reading data from a caller that is not yet identified. Only the byte limits apply. */
-    public Permit read(SocketAddress peer, Optional<String> forwarded) {
-        return permits.read(proxies.caller(peer, forwarded));
+    public Permit acquireRead(SocketAddress peer, Optional<String> forwardedFor) {
+        return permits.acquireRead(proxies.caller(peer, forwardedFor));
     }
 
     /**
      * Takes a permit for a connection, which must be released when the connection closes. The permit may be refused.
      */
-    public Permit connect(SocketAddress peer) {
-        return permits.connect(proxies.caller(peer, Optional.empty()), isProxy(peer));
+    public Permit acquireConnection(SocketAddress peer) {
+        return permits.acquireConnection(proxies.caller(peer, Optional.empty()), isProxy(peer));
     }
 
     private boolean isProxy(SocketAddress peer) {
         InetAddress address = peer instanceof InetSocketAddress inet ? inet.getAddress() : null;
-        return address != null && proxies.has(address);
+        return address != null && proxies.contains(address);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class Gate {
      *
      * @param stream empty if the call didn't use HTTP/2
      */
-    public record Arrival(CallerAddress caller, Permit permit, Optional<HttpStream> stream) {}
+    public record Admission(CallerAddress caller, Permit permit, Optional<HttpStream> stream) {}
 
     /** Admits or closes each new connection before any resources are allocated for it. */
     private final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
@@ -90,13 +90,13 @@ public final class Gate {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             Channel connection = (Channel) message;
-            Permit permit = connect(connection.remoteAddress());
-            if (permit.refusedFor().isPresent()) {
-                permit.giveBack();
+            Permit permit = acquireConnection(connection.remoteAddress());
+            if (permit.refusingLimit().isPresent()) {
+                permit.release();
                 connection.unsafe().closeForcibly();
                 return;
             }
-            connection.closeFuture().addListener(closed -> permit.giveBack());
+            connection.closeFuture().addListener(closed -> permit.release());
             connection.pipeline().addLast(new Connection());
             context.fireChannelRead(connection);
         }

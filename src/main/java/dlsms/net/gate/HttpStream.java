@@ -14,7 +14,7 @@ public final class HttpStream {
     // The stream whose headers this thread is processing. gRPC creates the tracer of a new call on the same thread, but
     // doesn't say which stream the call belongs to. A test with real sockets fails if a new version of gRPC changes
     // this order.
-    private static final ThreadLocal<HttpStream> NEWEST = new ThreadLocal<>();
+    private static final ThreadLocal<HttpStream> CURRENT = new ThreadLocal<>();
 
     private final SocketAddress peer;
     private final BoundedCount watches;
@@ -35,7 +35,7 @@ public final class HttpStream {
      */
     static HttpStream begin(SocketAddress peer, BoundedCount watches, Runnable reset) {
         var stream = new HttpStream(peer, watches, reset);
-        NEWEST.set(stream);
+        CURRENT.set(stream);
         return stream;
     }
 
@@ -43,10 +43,10 @@ public final class HttpStream {
      * Returns and clears the stream whose headers this thread is processing; empty if the call didn't arrive over
      * HTTP/2.
      */
-    public static Optional<HttpStream> takeNewest() {
-        Optional<HttpStream> newest = Optional.ofNullable(NEWEST.get());
-        NEWEST.remove();
-        return newest;
+    public static Optional<HttpStream> takeCurrent() {
+        Optional<HttpStream> current = Optional.ofNullable(CURRENT.get());
+        CURRENT.remove();
+        return current;
     }
 
     SocketAddress peer() {
@@ -58,7 +58,7 @@ public final class HttpStream {
     }
 
     /** Runs a task when the stream ends, regardless of the cause. */
-    public void whenOver(Runnable task) {
+    public void onEnd(Runnable task) {
         endCallbacks.add(task);
     }
 
@@ -67,7 +67,7 @@ public final class HttpStream {
         reset.run();
     }
 
-    void isOver() {
+    void notifyEnded() {
         endCallbacks.forEach(Runnable::run);
         endCallbacks.clear();
     }

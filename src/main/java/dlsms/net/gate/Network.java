@@ -22,7 +22,7 @@ public final class Network {
      */
     public static Network parse(String text) {
         int slash = text.indexOf('/');
-        byte[] address = literal(slash < 0 ? text : text.substring(0, slash))
+        byte[] address = parseLiteral(slash < 0 ? text : text.substring(0, slash))
                 .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no address"))
                 .getAddress();
         int bits = 8 * address.length;
@@ -34,7 +34,7 @@ public final class Network {
     }
 
     /** Parses an IP address. Returns empty for any other text, such as a host name. */
-    public static Optional<InetAddress> literal(String text) {
+    public static Optional<InetAddress> parseLiteral(String text) {
         try {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException e) {
@@ -47,12 +47,12 @@ public final class Network {
         return prefixBits;
     }
 
-    public boolean has(InetAddress wanted) {
-        byte[] other = wanted.getAddress();
-        int whole = prefixBits / 8;
+    public boolean contains(InetAddress candidate) {
+        byte[] other = candidate.getAddress();
+        int wholeBytes = prefixBits / 8;
         int shift = 8 - prefixBits % 8;
         return other.length == address.length
-                && Arrays.equals(address, 0, whole, other, 0, whole)
-                && (shift == 8 || (address[whole] & 0xff) >> shift == (other[whole] & 0xff) >> shift);
+                && Arrays.equals(address, 0, wholeBytes, other, 0, wholeBytes)
+                && (shift == 8 || (address[wholeBytes] & 0xff) >> shift == (other[wholeBytes] & 0xff) >> shift);
     }
 }

@@ -7,64 +7,65 @@ import java.util.Optional;
 public final class Permit {
 
     /** The number of bytes that each stream may hold even when a byte limit is reached. */
-    private static final long BYTES_FREE = 64 << 10;
+    private static final long ALLOWANCE_BYTES = 64 << 10;
 
     private final Permits permits;
-    private final Permits.Share share;
-    private final List<BoundedCount> bounds;
+    private final Permits.AddressUsage usage;
+    private final List<BoundedCount> counters;
     private final Permits.Kind kind;
-    private final Optional<Limit> refusedFor;
+    private final Optional<Limit> refusingLimit;
     private long bytes;
-    private boolean over;
+    private boolean released;
 
     Permit(
             Permits permits,
-            Permits.Share share,
-            List<BoundedCount> bounds,
+            Permits.AddressUsage usage,
+            List<BoundedCount> counters,
             Permits.Kind kind,
-            Optional<Limit> refusedFor) {
+            Optional<Limit> refusingLimit) {
         this.permits = permits;
-        this.share = share;
-        this.bounds = bounds;
+        this.usage = usage;
+        this.counters = counters;
         this.kind = kind;
-        this.refusedFor = refusedFor;
+        this.refusingLimit = refusingLimit;
     }
 
     /**
      * Returns the limit that was reached, if any. If there is one, the caller must be refused, but this permit must
      * still be released.
      */
-    public Optional<Limit> refusedFor() {
-        return refusedFor;
+    public Optional<Limit> refusingLimit() {
+        return refusingLimit;
     }
 
     /** Records that the stream has received or sent more bytes. They count as used until the stream ends. */
-    public synchronized void hold(long more) {
-        if (!over) {
-            bytes += more;
-            permits.hold(share, kind, more);
+    public synchronized void addBytes(long delta) {
+        if (!released) {
+            bytes += delta;
+            permits.addBytes(usage, kind, delta);
         }
     }
 
     /** Returns whether this stream holds more than its free allowance while a byte limit is reached. */
     public boolean isTooLarge() {
-        return tooLargeFor().isPresent();
+        return exceededByteLimit().isPresent();
     }
 
     /** Returns the byte limit that is reached, if any, provided that this stream holds more than its free allowance. */
-    public synchronized Optional<Limit> tooLargeFor() {
-        Optional<Limit> reached = over || bytes <= BYTES_FREE ? Optional.empty() : permits.reachedBytes(share, kind);
-        reached.ifPresent(permits::refusedFor);
+    public synchronized Optional<Limit> exceededByteLimit() {
+        Optional<Limit> reached =
+                released || bytes <= ALLOWANCE_BYTES ? Optional.empty() : permits.reachedByteLimit(usage, kind);
+        reached.ifPresent(permits::recordRefusal);
         return reached;
     }
 
     /** Releases the permit and its bytes. Further calls have no effect. */
-    public synchronized void giveBack() {
-        if (!over) {
-            over = true;
-            permits.hold(share, kind, -bytes);
-            bounds.forEach(BoundedCount::giveBack);
-            permits.release(share);
+    public synchronized void release() {
+        if (!released) {
+            released = true;
+            permits.addBytes(usage, kind, -bytes);
+            counters.forEach(BoundedCount::release);
+            permits.release(usage);
         }
     }
 }

@@ -15,23 +15,23 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class Permits {
 
-    private final Map<CallerAddress, Share> shares = new ConcurrentHashMap<>();
-    private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
+    private final Map<CallerAddress, AddressUsage> usageByAddress = new ConcurrentHashMap<>();
+    private final Map<Limit, LongAdder> refusals = new EnumMap<>(Limit.class);
     private final BoundedCount calls = new BoundedCount(Limit.CALLS);
-    private final BoundedCount openCalls = new BoundedCount(Limit.OPEN_CALLS);
+    private final BoundedCount anonymousCalls = new BoundedCount(Limit.OPEN_CALLS);
     private final BoundedCount watches = new BoundedCount(Limit.WATCHES);
-    private final BoundedCount live = new BoundedCount(Limit.LIVE);
+    private final BoundedCount liveStreams = new BoundedCount(Limit.LIVE);
     private final BoundedCount pictureDownloads = new BoundedCount(Limit.PICTURE_DOWNLOADS);
     private final BoundedCount connections;
     private final AtomicLong bytes = new AtomicLong();
-    private final AtomicLong openBytes = new AtomicLong();
+    private final AtomicLong anonymousBytes = new AtomicLong();
     private final AtomicLong uploadBytes = new AtomicLong();
 
-    /** @param files number of files that the process may open; half of them are for connections */
-    Permits(long files) {
-        connections = new BoundedCount(Limit.CONNECTIONS, (int) Math.min(Limit.CONNECTIONS.max(), files / 2));
+    /** @param openFilesMax number of files that the process may open; half of them are for connections */
+    Permits(long openFilesMax) {
+        connections = new BoundedCount(Limit.CONNECTIONS, (int) Math.min(Limit.CONNECTIONS.max(), openFilesMax / 2));
         for (Limit limit : Limit.values()) {
-            refused.put(limit, new LongAdder());
+            refusals.put(limit, new LongAdder());
         }
     }
 
@@ -48,25 +48,25 @@ public final class Permits {
         /** A call that requires a token and carries a large file. */
         UPLOAD;
 
-        boolean isOpen() {
+        boolean isAnonymous() {
             return this == OPEN_CALL || this == WATCH;
         }
     }
 
     /** The counters of one address. */
-    static final class Share {
+    static final class AddressUsage {
 
         private final CallerAddress address;
         private final BoundedCount calls = new BoundedCount(Limit.CALLS_PER_ADDRESS);
-        private final BoundedCount openCalls = new BoundedCount(Limit.OPEN_CALLS_PER_ADDRESS);
+        private final BoundedCount anonymousCalls = new BoundedCount(Limit.OPEN_CALLS_PER_ADDRESS);
         private final BoundedCount watches = new BoundedCount(Limit.WATCHES_PER_ADDRESS);
-        private final BoundedCount live = new BoundedCount(Limit.LIVE_PER_ADDRESS);
+        private final BoundedCount liveStreams = new BoundedCount(Limit.LIVE_PER_ADDRESS);
         private final BoundedCount connections = new BoundedCount(Limit.CONNECTIONS_PER_ADDRESS);
         private final BoundedCount proxyConnections = new BoundedCount(Limit.CONNECTIONS_PER_PROXY);
         private final AtomicLong bytes = new AtomicLong();
-        private int holders;
+        private int referenceCount;
 
-        private Share(CallerAddress address) {
+        private AddressUsage(CallerAddress address) {
             this.address = address;
         }
     }
@@ -76,120 +76,120 @@ public final class Permits {
      *
      * @param isProxy whether the connection may carry calls from many addresses
      */
-    Permit connect(CallerAddress address, boolean isProxy) {
-        Share share = share(address);
-        var bounds = List.of(isProxy ? share.proxyConnections : share.connections, connections);
-        return take(share, bounds, Kind.CALL, Optional.empty());
+    Permit acquireConnection(CallerAddress address, boolean isProxy) {
+        AddressUsage usage = retainUsage(address);
+        var counters = List.of(isProxy ? usage.proxyConnections : usage.connections, connections);
+        return acquire(usage, counters, Kind.CALL, Optional.empty());
     }
 
     /** Takes a permit to which only the byte limits apply. */
-    Permit read(CallerAddress address) {
-        return take(share(address), List.of(), Kind.OPEN_CALL, Optional.empty());
+    Permit acquireRead(CallerAddress address) {
+        return acquire(retainUsage(address), List.of(), Kind.OPEN_CALL, Optional.empty());
     }
 
     /** Takes a permit to which only the limit on uploaded bytes applies. */
-    public Permit upload() {
-        return take(share(CallerAddress.UNKNOWN), List.of(), Kind.UPLOAD, Optional.empty());
+    public Permit acquireUpload() {
+        return acquire(retainUsage(CallerAddress.UNKNOWN), List.of(), Kind.UPLOAD, Optional.empty());
     }
 
     /** Takes a permit to send a picture over gRPC. Even a refused permit must be released. */
-    public Permit pictureDownload() {
-        return take(share(CallerAddress.UNKNOWN), List.of(pictureDownloads), Kind.CALL, Optional.empty());
+    public Permit acquirePictureDownload() {
+        return acquire(retainUsage(CallerAddress.UNKNOWN), List.of(pictureDownloads), Kind.CALL, Optional.empty());
     }
 
     /**
      * Takes a permit for a stream. Even a refused permit must be released.
      *
-     * @param watchesOfConnection the connection's counter of watch streams, if known
+     * @param connectionWatches the connection's counter of watch streams, if known
      */
-    Permit begin(Kind kind, CallerAddress address, Optional<BoundedCount> watchesOfConnection) {
-        Share share = share(address);
-        return take(
-                share,
-                bounds(kind, share, watchesOfConnection),
+    Permit acquireStream(Kind kind, CallerAddress address, Optional<BoundedCount> connectionWatches) {
+        AddressUsage usage = retainUsage(address);
+        return acquire(
+                usage,
+                countersFor(kind, usage, connectionWatches),
                 kind,
-                kind == Kind.UPLOAD ? Optional.empty() : reachedBytes(share, kind));
+                kind == Kind.UPLOAD ? Optional.empty() : reachedByteLimit(usage, kind));
     }
 
-    private List<BoundedCount> bounds(Kind kind, Share share, Optional<BoundedCount> watchesOfConnection) {
+    private List<BoundedCount> countersFor(Kind kind, AddressUsage usage, Optional<BoundedCount> connectionWatches) {
         return switch (kind) {
-            case CALL, UPLOAD -> List.of(share.calls, calls);
-            case LIVE -> List.of(share.live, live);
-            case OPEN_CALL -> List.of(share.openCalls, openCalls, share.calls, calls);
+            case CALL, UPLOAD -> List.of(usage.calls, calls);
+            case LIVE -> List.of(usage.liveStreams, liveStreams);
+            case OPEN_CALL -> List.of(usage.anonymousCalls, anonymousCalls, usage.calls, calls);
             case WATCH -> {
-                var bounds = new ArrayList<BoundedCount>(3);
-                watchesOfConnection.ifPresent(bounds::add);
-                bounds.add(share.watches);
-                bounds.add(watches);
-                yield bounds;
+                var counters = new ArrayList<BoundedCount>(3);
+                connectionWatches.ifPresent(counters::add);
+                counters.add(usage.watches);
+                counters.add(watches);
+                yield counters;
             }
         };
     }
 
-    private Permit take(Share share, List<BoundedCount> bounds, Kind kind, Optional<Limit> full) {
-        Optional<Limit> reached = full;
+    private Permit acquire(AddressUsage usage, List<BoundedCount> counters, Kind kind, Optional<Limit> byteLimit) {
+        Optional<Limit> reached = byteLimit;
         int taken = 0;
-        while (reached.isEmpty() && taken < bounds.size()) {
-            if (bounds.get(taken).take()) {
+        while (reached.isEmpty() && taken < counters.size()) {
+            if (counters.get(taken).tryAcquire()) {
                 taken += 1;
             } else {
-                reached = Optional.of(bounds.get(taken).limit());
+                reached = Optional.of(counters.get(taken).limit());
             }
         }
         if (reached.isPresent()) {
-            bounds.subList(0, taken).forEach(BoundedCount::giveBack);
-            refused.get(reached.get()).increment();
+            counters.subList(0, taken).forEach(BoundedCount::release);
+            refusals.get(reached.get()).increment();
         }
-        return new Permit(this, share, reached.isPresent() ? List.of() : bounds, kind, reached);
+        return new Permit(this, usage, reached.isPresent() ? List.of() : counters, kind, reached);
     }
 
     /** Returns the byte limit that is reached, if any. */
-    Optional<Limit> reachedBytes(Share share, Kind kind) {
+    Optional<Limit> reachedByteLimit(AddressUsage usage, Kind kind) {
         if (kind == Kind.UPLOAD) {
             return Optional.of(Limit.UPLOAD_BYTES).filter(limit -> uploadBytes.get() > limit.max());
         }
-        if (share.bytes.get() > Limit.BYTES_PER_ADDRESS.max()) {
+        if (usage.bytes.get() > Limit.BYTES_PER_ADDRESS.max()) {
             return Optional.of(Limit.BYTES_PER_ADDRESS);
         }
-        if (kind.isOpen() && openBytes.get() > Limit.OPEN_BYTES.max()) {
+        if (kind.isAnonymous() && anonymousBytes.get() > Limit.OPEN_BYTES.max()) {
             return Optional.of(Limit.OPEN_BYTES);
         }
         return bytes.get() > Limit.BYTES.max() ? Optional.of(Limit.BYTES) : Optional.empty();
     }
 
-    void hold(Share share, Kind kind, long more) {
+    void addBytes(AddressUsage usage, Kind kind, long delta) {
         if (kind == Kind.UPLOAD) {
-            uploadBytes.addAndGet(more);
+            uploadBytes.addAndGet(delta);
             return;
         }
-        share.bytes.addAndGet(more);
-        bytes.addAndGet(more);
-        if (kind.isOpen()) {
-            openBytes.addAndGet(more);
+        usage.bytes.addAndGet(delta);
+        bytes.addAndGet(delta);
+        if (kind.isAnonymous()) {
+            anonymousBytes.addAndGet(delta);
         }
     }
 
-    private Share share(CallerAddress address) {
-        return shares.compute(address, (key, known) -> {
-            Share share = known == null ? new Share(key) : known;
-            share.holders += 1;
-            return share;
+    private AddressUsage retainUsage(CallerAddress address) {
+        return usageByAddress.compute(address, (key, known) -> {
+            AddressUsage usage = known == null ? new AddressUsage(key) : known;
+            usage.referenceCount += 1;
+            return usage;
         });
     }
 
-    void release(Share share) {
-        shares.computeIfPresent(share.address, (key, known) -> {
-            known.holders -= 1;
-            return known.holders == 0 ? null : known;
+    void release(AddressUsage usage) {
+        usageByAddress.computeIfPresent(usage.address, (key, known) -> {
+            known.referenceCount -= 1;
+            return known.referenceCount == 0 ? null : known;
         });
     }
 
-    void refusedFor(Limit limit) {
-        refused.get(limit).increment();
+    void recordRefusal(Limit limit) {
+        refusals.get(limit).increment();
     }
 
     /** Returns the global limit that currently blocks all callers, if any. */
-    public Optional<Limit> fullFor() {
+    public Optional<Limit> reachedGlobalLimit() {
         if (bytes.get() > Limit.BYTES.max()) {
             return Optional.of(Limit.BYTES);
         }
@@ -200,20 +200,20 @@ public final class Permits {
     }
 
     public int calls() {
-        return calls.taken();
+        return calls.count();
     }
 
     public int watches() {
-        return watches.taken();
+        return watches.count();
     }
 
     /** Returns the number of long-lived authenticated streams. */
-    public int live() {
-        return live.taken();
+    public int liveStreams() {
+        return liveStreams.count();
     }
 
     public int connections() {
-        return connections.taken();
+        return connections.count();
     }
 
     public long bytesHeld() {
@@ -222,11 +222,11 @@ public final class Permits {
 
     /** Returns the number of addresses that hold a permit. */
     public int addresses() {
-        return shares.size();
+        return usageByAddress.size();
     }
 
     /** Returns the number of refusals caused by this limit since startup. */
-    public long refused(Limit limit) {
-        return refused.get(limit).sum();
+    public long refusals(Limit limit) {
+        return refusals.get(limit).sum();
     }
 }

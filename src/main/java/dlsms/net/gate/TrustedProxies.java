@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class TrustedProxies {
 
     /** This machine and the private networks, in the format of {@link #parse}. */
-    public static final String USUAL = "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
+    public static final String DEFAULT = "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
 
     /** The value for {@link #parse} that trusts no proxy. */
     public static final String NONE = "none";
@@ -46,9 +46,9 @@ public final class TrustedProxies {
         return untrusted.detected();
     }
 
-    public boolean has(InetAddress address) {
+    public boolean contains(InetAddress address) {
         for (Network network : networks) {
-            if (network.has(address)) {
+            if (network.contains(address)) {
                 return true;
             }
         }
@@ -59,22 +59,22 @@ public final class TrustedProxies {
      * Returns the address of the caller.
      *
      * @param peer remote address of the connection
-     * @param forwarded the {@code x-forwarded-for} header. Only its last address was added by the proxy; the earlier
+     * @param forwardedFor the {@code x-forwarded-for} header. Only its last address was added by the proxy; the earlier
      *     ones may be forged
      */
-    CallerAddress caller(SocketAddress peer, Optional<String> forwarded) {
+    CallerAddress caller(SocketAddress peer, Optional<String> forwardedFor) {
         if (!(peer instanceof InetSocketAddress inet) || inet.getAddress() == null) {
             return CallerAddress.UNKNOWN;
         }
         CallerAddress direct = CallerAddress.of(inet.getAddress());
-        Optional<CallerAddress> named = forwarded
-                .flatMap(said -> Network.literal(
-                        said.substring(said.lastIndexOf(',') + 1).strip()))
+        Optional<CallerAddress> claimed = forwardedFor
+                .flatMap(header -> Network.parseLiteral(
+                        header.substring(header.lastIndexOf(',') + 1).strip()))
                 .map(CallerAddress::of);
-        if (named.isEmpty() || has(inet.getAddress())) {
-            return named.orElse(direct);
+        if (claimed.isEmpty() || contains(inet.getAddress())) {
+            return claimed.orElse(direct);
         }
-        untrusted.look(inet.getAddress(), named.get());
+        untrusted.recordCaller(inet.getAddress(), claimed.get());
         return direct;
     }
 }

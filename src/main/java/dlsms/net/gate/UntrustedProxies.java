@@ -19,9 +19,9 @@ final class UntrustedProxies {
     static final int CALLERS_MIN = 20;
 
     /** The maximum number of addresses tracked. When it is reached, all counts are reset. */
-    private static final int WATCHED_MAX = 1_000;
+    private static final int TRACKED_ADDRESSES_MAX = 1_000;
 
-    private static final int LINES_MAX = 10;
+    private static final int WARNINGS_MAX = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(UntrustedProxies.class);
 
@@ -33,16 +33,16 @@ final class UntrustedProxies {
      *
      * @param caller the last address in {@code x-forwarded-for}
      */
-    synchronized void look(InetAddress from, CallerAddress caller) {
-        if (logged.size() == LINES_MAX || logged.contains(from)) {
+    synchronized void recordCaller(InetAddress from, CallerAddress caller) {
+        if (logged.size() == WARNINGS_MAX || logged.contains(from)) {
             return;
         }
-        if (callers.size() == WATCHED_MAX && !callers.containsKey(from)) {
+        if (callers.size() == TRACKED_ADDRESSES_MAX && !callers.containsKey(from)) {
             callers.clear();
         }
-        Set<CallerAddress> behind = callers.computeIfAbsent(from, first -> new HashSet<>());
-        behind.add(caller);
-        if (behind.size() == CALLERS_MIN) {
+        Set<CallerAddress> forwardedCallers = callers.computeIfAbsent(from, first -> new HashSet<>());
+        forwardedCallers.add(caller);
+        if (forwardedCallers.size() == CALLERS_MIN) {
             callers.remove(from);
             logged.add(from);
             LOG.warn(

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 public final class DirectHosts {
 
     /** This machine, in the format of {@link #parse}. */
-    public static final String USUAL = "localhost,127.0.0.0/8,::1";
+    public static final String DEFAULT = "localhost,127.0.0.0/8,::1";
 
     private static final String NONE = "none";
-    private static final Pattern DOMAIN = Pattern.compile("([a-z0-9_-]+\\.)*[a-z][a-z0-9_-]*");
+    private static final Pattern DOMAIN_PATTERN = Pattern.compile("([a-z0-9_-]+\\.)*[a-z][a-z0-9_-]*");
 
     private final List<Predicate<String>> entries;
 
@@ -33,25 +33,25 @@ public final class DirectHosts {
                         ? List.of()
                         : Stream.of(text.split(",", -1))
                                 .map(String::strip)
-                                .map(DirectHosts::entry)
+                                .map(DirectHosts::parseEntry)
                                 .toList());
     }
 
-    private static Predicate<String> entry(String text) {
+    private static Predicate<String> parseEntry(String text) {
         String domain = text.toLowerCase(Locale.ROOT).replaceFirst("^\\*?\\.", "");
-        if (DOMAIN.matcher(domain).matches()) {
+        if (DOMAIN_PATTERN.matcher(domain).matches()) {
             return host -> host.equals(domain) || host.endsWith("." + domain);
         }
         try {
             Network network = Network.parse(text);
-            return host -> Network.literal(host).filter(network::has).isPresent();
+            return host -> Network.parseLiteral(host).filter(network::contains).isPresent();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a domain, address or network, such as example.org or 10.0.0.0/8", e);
         }
     }
 
-    boolean has(String host) {
+    boolean contains(String host) {
         String name = host.toLowerCase(Locale.ROOT);
         return entries.stream().anyMatch(entry -> entry.test(name));
     }

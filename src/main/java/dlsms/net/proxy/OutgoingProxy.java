@@ -25,18 +25,19 @@ import java.util.regex.Pattern;
  */
 public final class OutgoingProxy extends ProxySelector {
 
-    private static final Pattern FORM =
+    private static final Pattern URL_PATTERN =
             Pattern.compile("http://(?:(?<user>.+)@)?(?<host>\\[[0-9a-fA-F:.]+]|[\\w.-]+):(?<port>[1-9][0-9]{0,4})/?");
-    private static final Pattern HTTP = Pattern.compile("(?i)https?");
+    private static final Pattern HTTP_SCHEME = Pattern.compile("(?i)https?");
 
     private final InetSocketAddress address;
-    private final Optional<Login> login;
-    private final DirectHosts direct;
+    private final Optional<ProxyAuthenticator> authenticator;
+    private final DirectHosts directHosts;
 
-    private OutgoingProxy(InetSocketAddress address, Optional<Login> login, DirectHosts direct) {
+    private OutgoingProxy(
+            InetSocketAddress address, Optional<ProxyAuthenticator> authenticator, DirectHosts directHosts) {
         this.address = address;
-        this.login = login;
-        this.direct = direct;
+        this.authenticator = authenticator;
+        this.directHosts = directHosts;
     }
 
     /**
@@ -44,8 +45,8 @@ public final class OutgoingProxy extends ProxySelector {
      *
      * @throws IllegalArgumentException if the URL is invalid, or only one of user and password is given
      */
-    public static OutgoingProxy parse(String url, Optional<String> password, DirectHosts direct) {
-        Matcher parts = FORM.matcher(url);
+    public static OutgoingProxy parse(String url, Optional<String> password, DirectHosts directHosts) {
+        Matcher parts = URL_PATTERN.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException("must be http://HOST:PORT or http://USER@HOST:PORT");
         }
@@ -59,17 +60,18 @@ public final class OutgoingProxy extends ProxySelector {
         }
         return new OutgoingProxy(
                 InetSocketAddress.createUnresolved(parts.group("host"), Integer.parseInt(parts.group("port"))),
-                user.map(name -> new Login(URLDecoder.decode(name.replace("+", "%2B"), UTF_8), password.orElseThrow())),
-                direct);
+                user.map(name -> new ProxyAuthenticator(
+                        URLDecoder.decode(name.replace("+", "%2B"), UTF_8), password.orElseThrow())),
+                directHosts);
     }
 
     /** Makes the process use this proxy. Call it before the first HTTP client is created or request is sent. */
     public void install() {
         ProxySelector.setDefault(this);
-        login.ifPresent(known -> {
+        authenticator.ifPresent(credentials -> {
             // By default the JDK sends no password with CONNECT. It reads this property only once.
             System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
-            Authenticator.setDefault(known);
+            Authenticator.setDefault(credentials);
         });
     }
 
@@ -77,16 +79,16 @@ public final class OutgoingProxy extends ProxySelector {
      * Begins a request for an {@code HttpClient}, with the credentials of the installed proxy if it passes through
      * one. Such a client ignores the default authenticator, and one of its own would also intercept a receiver's 401.
      */
-    public static HttpRequest.Builder request(URI target) {
+    public static HttpRequest.Builder newRequestBuilder(URI target) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target);
         installedFor(target)
-                .flatMap(proxy -> proxy.login)
-                .ifPresent(known -> request.header("Proxy-Authorization", known.header()));
+                .flatMap(proxy -> proxy.authenticator)
+                .ifPresent(credentials -> request.header("Proxy-Authorization", credentials.header()));
         return request;
     }
 
     /** Returns " (through the proxy HOST:PORT)" for an error message, or an empty string for a direct request. */
-    public static String route(URI target) {
+    public static String describeRoute(URI target) {
         return installedFor(target)
                 .map(proxy -> " (through the proxy " + proxy + ")")
                 .orElse("");
@@ -99,7 +101,9 @@ public final class OutgoingProxy extends ProxySelector {
     }
 
     public boolean isUsedFor(URI target) {
-        return HTTP.matcher(target.getScheme()).matches() && target.getHost() != null && !direct.has(target.getHost());
+        return HTTP_SCHEME.matcher(target.getScheme()).matches()
+                && target.getHost() != null
+                && !directHosts.contains(target.getHost());
     }
 
     @Override
@@ -130,12 +134,12 @@ public final class OutgoingProxy extends ProxySelector {
     }
 
     /** Gives the credentials to the proxy, and never to a server behind it. */
-    private static final class Login extends Authenticator {
+    private static final class ProxyAuthenticator extends Authenticator {
 
         private final String user;
         private final String password;
 
-        Login(String user, String password) {
+        ProxyAuthenticator(String user, String password) {
             this.user = user;
             this.password = password;
         }

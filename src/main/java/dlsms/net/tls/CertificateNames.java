@@ -14,32 +14,32 @@ import java.util.TreeSet;
 final class CertificateNames {
 
     /** The URI prefix of a node id. Only a certificate authority dedicated to DL-SMS issues such names. */
-    static final String NODE = "dlsms:node:";
+    static final String NODE_URI_PREFIX = "dlsms:node:";
 
-    private static final int URI = 6;
-    private static final Set<Integer> HOSTS = Set.of(2, 7);
+    private static final int URI_TYPE = 6;
+    private static final Set<Integer> HOST_TYPES = Set.of(2, 7);
 
     private CertificateNames() {}
 
     static Optional<String> node(X509Certificate certificate) {
-        return all(certificate).stream()
-                .filter(each -> each.get(0).equals(URI))
+        return alternativeNames(certificate).stream()
+                .filter(each -> each.get(0).equals(URI_TYPE))
                 .map(each -> each.get(1).toString())
-                .filter(name -> name.startsWith(NODE))
-                .map(name -> name.substring(NODE.length()))
+                .filter(name -> name.startsWith(NODE_URI_PREFIX))
+                .map(name -> name.substring(NODE_URI_PREFIX.length()))
                 .findFirst();
     }
 
     static Set<String> hosts(X509Certificate certificate) {
         Set<String> hosts = new TreeSet<>();
-        all(certificate).stream()
-                .filter(each -> HOSTS.contains((Integer) each.get(0)))
-                .forEach(each -> hosts.add(same(each.get(1).toString())));
+        alternativeNames(certificate).stream()
+                .filter(each -> HOST_TYPES.contains((Integer) each.get(0)))
+                .forEach(each -> hosts.add(normalize(each.get(1).toString())));
         return hosts;
     }
 
     /** Normalizes a host name or address. */
-    static String same(String host) {
+    static String normalize(String host) {
         return address(host).orElse(host.toLowerCase(Locale.ROOT));
     }
 
@@ -55,7 +55,7 @@ final class CertificateNames {
         }
     }
 
-    private static Collection<List<?>> all(X509Certificate certificate) {
+    private static Collection<List<?>> alternativeNames(X509Certificate certificate) {
         try {
             return Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of());
         } catch (CertificateParsingException e) {

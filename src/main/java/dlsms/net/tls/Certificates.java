@@ -41,7 +41,7 @@ final class Certificates {
     private static final Duration LIFETIME = Duration.ofDays(397);
 
     /** How far certificates are backdated, to allow for clock differences. */
-    private static final Duration BEFORE = Duration.ofHours(1);
+    private static final Duration BACKDATE_PERIOD = Duration.ofHours(1);
 
     private static final String AUTHORITY_PREFIX = "DL-SMS ";
     private static final int SERIAL_BITS = 120;
@@ -54,11 +54,11 @@ final class Certificates {
      * Creates a certificate authority. Its name is unique, so that a client that trusts a different authority gets a
      * clear error.
      */
-    static KeyAndCertificates authority(Instant now) {
+    static KeyAndCertificates createAuthority(Instant now) {
         String name = AUTHORITY_PREFIX + new BigInteger(NAME_BITS, RANDOM).toString(Character.MAX_RADIX);
-        return signed(Optional.empty(), name, now.plus(AUTHORITY_LIFETIME), now, draft -> {
-            draft.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-            draft.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        return createSigned(Optional.empty(), name, now.plus(AUTHORITY_LIFETIME), now, builder -> {
+            builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         });
     }
 
@@ -66,102 +66,102 @@ final class Certificates {
      * Creates a certificate that works for servers and clients.
      *
      * @param names names and addresses of the owner
-     * @param by the authority that signs it
+     * @param issuer the authority that signs it
      */
-    static KeyAndCertificates of(String owner, List<GeneralName> names, KeyAndCertificates by, Instant now) {
-        var uses = new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-        return signed(Optional.of(by), owner, now.plus(LIFETIME), now, draft -> {
-            draft.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-            draft.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(uses));
-            draft.addExtension(
+    static KeyAndCertificates issue(String subject, List<GeneralName> names, KeyAndCertificates issuer, Instant now) {
+        var purposes = new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        return createSigned(Optional.of(issuer), subject, now.plus(LIFETIME), now, builder -> {
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            builder.addExtension(
                     Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
         });
     }
 
-    /** Returns whether {@link #authority} has created this certificate. */
+    /** Returns whether {@link #createAuthority} has created this certificate. */
     static boolean isOwnAuthority(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().getName().startsWith("CN=" + AUTHORITY_PREFIX);
     }
 
     /** Returns when an authority expired before its last extension, or empty if it was never extended. */
-    static Optional<Instant> formerEnd(X509Certificate authority) {
+    static Optional<Instant> previousExpiry(X509Certificate authority) {
         Instant end = authority.getNotAfter().toInstant().minus(AUTHORITY_LIFETIME);
         boolean isExtended = end.isAfter(authority.getNotBefore().toInstant().plus(AUTHORITY_LIFETIME));
         return isOwnAuthority(authority) && isExtended ? Optional.of(end) : Optional.empty();
     }
 
     /** Adds a lifetime to an authority. It keeps its name and key, so everything that it has signed stays valid. */
-    static KeyAndCertificates extendedAuthority(KeyAndCertificates authority) {
+    static KeyAndCertificates extendAuthority(KeyAndCertificates authority) {
         X509Certificate old = authority.chain().getFirst();
-        X509Certificate extended =
-                copy(old, old.getNotBefore().toInstant(), authority.end().plus(AUTHORITY_LIFETIME), authority.key());
+        X509Certificate extended = reissue(
+                old, old.getNotBefore().toInstant(), authority.expiry().plus(AUTHORITY_LIFETIME), authority.key());
         return new KeyAndCertificates(authority.key(), List.of(extended));
     }
 
     /** Returns a certificate for the same names and key, with a full lifetime. */
-    static X509Certificate extended(X509Certificate old, KeyAndCertificates by, Instant now) {
-        return copy(old, now.minus(BEFORE), now.plus(LIFETIME), by.key());
+    static X509Certificate extend(X509Certificate old, KeyAndCertificates issuer, Instant now) {
+        return reissue(old, now.minus(BACKDATE_PERIOD), now.plus(LIFETIME), issuer.key());
     }
 
-    private static X509Certificate copy(X509Certificate old, Instant start, Instant end, PrivateKey signer) {
+    private static X509Certificate reissue(X509Certificate old, Instant start, Instant end, PrivateKey signer) {
         try {
-            var draft = new JcaX509v3CertificateBuilder(
+            var builder = new JcaX509v3CertificateBuilder(
                     old.getIssuerX500Principal(),
-                    serial(),
+                    randomSerial(),
                     Date.from(start),
                     Date.from(end),
                     old.getSubjectX500Principal(),
                     old.getPublicKey());
             Extensions extensions = new JcaX509CertificateHolder(old).getExtensions();
             for (var id : extensions.getExtensionOIDs()) {
-                draft.addExtension(extensions.getExtension(id));
+                builder.addExtension(extensions.getExtension(id));
             }
-            return sign(draft, signer);
+            return sign(builder, signer);
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new IllegalStateException("can't extend a certificate", e);
         }
     }
 
-    private static BigInteger serial() {
+    private static BigInteger randomSerial() {
         return new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
     }
 
-    private static X509Certificate sign(X509v3CertificateBuilder draft, PrivateKey signer)
+    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey signer)
             throws GeneralSecurityException, OperatorCreationException {
         var signature = new JcaContentSignerBuilder("SHA256withECDSA").build(signer);
-        return new JcaX509CertificateConverter().getCertificate(draft.build(signature));
+        return new JcaX509CertificateConverter().getCertificate(builder.build(signature));
     }
 
-    private interface Content {
-        void addTo(X509v3CertificateBuilder draft) throws IOException;
+    private interface ExtensionWriter {
+        void addTo(X509v3CertificateBuilder builder) throws IOException;
     }
 
-    /** @param by empty for a self-signed certificate */
-    private static KeyAndCertificates signed(
-            Optional<KeyAndCertificates> by, String owner, Instant end, Instant now, Content content) {
+    /** @param issuer empty for a self-signed certificate */
+    private static KeyAndCertificates createSigned(
+            Optional<KeyAndCertificates> issuer, String subject, Instant end, Instant now, ExtensionWriter content) {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
             KeyPair pair = generator.generateKeyPair();
-            var name = new X500Principal("CN=" + owner);
-            Optional<X509Certificate> signer = by.map(each -> each.chain().getFirst());
-            var draft = new JcaX509v3CertificateBuilder(
+            var name = new X500Principal("CN=" + subject);
+            Optional<X509Certificate> signer = issuer.map(each -> each.chain().getFirst());
+            var builder = new JcaX509v3CertificateBuilder(
                     signer.map(X509Certificate::getSubjectX500Principal).orElse(name),
-                    serial(),
-                    Date.from(now.minus(BEFORE)),
+                    randomSerial(),
+                    Date.from(now.minus(BACKDATE_PERIOD)),
                     Date.from(end),
                     name,
                     pair.getPublic());
             var identifiers = new JcaX509ExtensionUtils();
-            draft.addExtension(
+            builder.addExtension(
                     Extension.authorityKeyIdentifier,
                     false,
                     identifiers.createAuthorityKeyIdentifier(
                             signer.map(X509Certificate::getPublicKey).orElse(pair.getPublic())));
-            draft.addExtension(
+            builder.addExtension(
                     Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(pair.getPublic()));
-            content.addTo(draft);
-            var certificate = sign(draft, by.map(KeyAndCertificates::key).orElse(pair.getPrivate()));
+            content.addTo(builder);
+            var certificate = sign(builder, issuer.map(KeyAndCertificates::key).orElse(pair.getPrivate()));
             return new KeyAndCertificates(pair.getPrivate(), List.of(certificate));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new IllegalStateException("can't make a certificate", e);

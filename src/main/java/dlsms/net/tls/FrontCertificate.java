@@ -14,41 +14,47 @@ import org.slf4j.LoggerFactory;
 public final class FrontCertificate {
 
     /** The default file name, in the node's TLS folder. */
-    public static final String USUAL_NAME = "front.crt";
+    public static final String DEFAULT_FILE_NAME = "front.crt";
 
     private static final Logger LOG = LoggerFactory.getLogger(FrontCertificate.class);
 
     private final Path file;
-    private String seen = "";
+    private String lastFingerprint = "";
     private Instant nextWarning = Instant.MIN;
-    private volatile Optional<Instant> end = Optional.empty();
+    private volatile Optional<Instant> expiry = Optional.empty();
 
     public FrontCertificate(Path file) {
         this.file = file;
     }
 
     /** Returns when the certificate expires, as of the last {@link #reloadIfChanged}. Thread-safe. */
-    public Optional<Instant> end() {
-        return end;
+    public Optional<Instant> expiry() {
+        return expiry;
     }
 
     /** Reads the file again if it has changed. Called periodically by one thread. */
     public void reloadIfChanged(Instant now) {
-        String state = TlsFolder.state(file);
-        if (!state.equals(seen)) {
-            seen = state;
-            end = read();
+        String fingerprint = TlsFolder.fingerprint(file);
+        if (!fingerprint.equals(lastFingerprint)) {
+            lastFingerprint = fingerprint;
+            expiry = read();
             nextWarning = Instant.MIN;
         }
-        if (end.isPresent() && now.isAfter(end.get().minus(TlsFolder.WARN_BEFORE)) && now.isAfter(nextWarning)) {
-            nextWarning = now.plus(TlsFolder.WARN_EVERY);
-            LOG.warn("event=certificate-ends folder={} file={} at={}", file.getParent(), file.getFileName(), end.get());
+        if (expiry.isPresent()
+                && now.isAfter(expiry.get().minus(TlsFolder.EXPIRY_WARNING_PERIOD))
+                && now.isAfter(nextWarning)) {
+            nextWarning = now.plus(TlsFolder.WARNING_INTERVAL);
+            LOG.warn(
+                    "event=certificate-ends folder={} file={} at={}",
+                    file.getParent(),
+                    file.getFileName(),
+                    expiry.get());
         }
     }
 
     private Optional<Instant> read() {
         try {
-            return readEnd(file);
+            return readExpiry(file);
         } catch (IllegalArgumentException e) {
             LOG.error("event=front-certificate-unreadable nobody watches when it ends: {}", e.getMessage());
             return Optional.empty();
@@ -60,7 +66,9 @@ public final class FrontCertificate {
      *
      * @throws IllegalArgumentException if the file is invalid
      */
-    public static Optional<Instant> readEnd(Path file) {
-        return Files.exists(file) ? Optional.of(KeyAndCertificates.end(Pem.certificates(file))) : Optional.empty();
+    public static Optional<Instant> readExpiry(Path file) {
+        return Files.exists(file)
+                ? Optional.of(KeyAndCertificates.expiry(Pem.readCertificates(file)))
+                : Optional.empty();
     }
 }

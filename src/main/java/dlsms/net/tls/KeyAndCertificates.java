@@ -17,9 +17,9 @@ import javax.net.ssl.KeyManagerFactory;
 public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
 
     /** The OID of {@code clientAuth} (RFC 5280, 4.2.1.12). */
-    private static final String CLIENTS = "1.3.6.1.5.5.7.3.2";
+    private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
 
-    private static final String ANY_PURPOSE = "2.5.29.37.0";
+    private static final String ANY_PURPOSE_OID = "2.5.29.37.0";
 
     public KeyAndCertificates {
         chain = List.copyOf(chain);
@@ -27,19 +27,19 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
 
     /** @throws IllegalArgumentException if a file is invalid; the message names the file and the problem */
     static KeyAndCertificates read(Path certificate, Path key) {
-        var found = new KeyAndCertificates(Pem.key(key), Pem.certificates(certificate));
-        if (!found.belongTogether()) {
+        var found = new KeyAndCertificates(Pem.key(key), Pem.readCertificates(certificate));
+        if (!found.keyMatchesCertificate()) {
             throw new IllegalArgumentException(key + " is not the key of " + certificate);
         }
         return found;
     }
 
     /** Returns the earliest expiry time of the certificates in the chain. */
-    public Instant end() {
-        return end(chain);
+    public Instant expiry() {
+        return expiry(chain);
     }
 
-    static Instant end(List<X509Certificate> chain) {
+    static Instant expiry(List<X509Certificate> chain) {
         return chain.stream()
                 .map(each -> each.getNotAfter().toInstant())
                 .min(Instant::compareTo)
@@ -50,17 +50,17 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
      * Returns whether the certificate is valid for client authentication. A certificate without an extended key usage
      * is valid for all purposes.
      */
-    boolean isForClients() {
+    boolean allowsClientAuth() {
         try {
             List<String> purposes = chain.getFirst().getExtendedKeyUsage();
-            return purposes == null || purposes.contains(CLIENTS) || purposes.contains(ANY_PURPOSE);
+            return purposes == null || purposes.contains(CLIENT_AUTH_OID) || purposes.contains(ANY_PURPOSE_OID);
         } catch (CertificateParsingException e) {
             return false;
         }
     }
 
     /** Returns key managers for servers that use the JDK's TLS interfaces. */
-    public KeyManagerFactory managers() {
+    public KeyManagerFactory keyManagerFactory() {
         try {
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -77,18 +77,18 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
         return chain.toArray(X509Certificate[]::new);
     }
 
-    private boolean belongTogether() {
+    private boolean keyMatchesCertificate() {
         try {
-            PublicKey owner = chain.getFirst().getPublicKey();
+            PublicKey publicKey = chain.getFirst().getPublicKey();
             var signature = Signature.getInstance(
-                    switch (owner.getAlgorithm()) {
+                    switch (publicKey.getAlgorithm()) {
                         case "EC" -> "SHA256withECDSA";
                         case "RSA" -> "SHA256withRSA";
-                        default -> owner.getAlgorithm(); // EdDSA
+                        default -> publicKey.getAlgorithm(); // EdDSA
                     });
             signature.initSign(key);
             byte[] signed = signature.sign();
-            signature.initVerify(owner);
+            signature.initVerify(publicKey);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
             return false;

@@ -28,8 +28,8 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
  */
 final class Pem {
 
-    private static final String BEGIN = "-----BEGIN ";
-    private static final int BYTES_MAX = 1 << 20;
+    private static final String BEGIN_MARKER = "-----BEGIN ";
+    private static final int FILE_BYTES_MAX = 1 << 20;
 
     private Pem() {}
 
@@ -38,10 +38,10 @@ final class Pem {
      *
      * @throws IllegalArgumentException if the file contains no certificate
      */
-    static List<X509Certificate> certificates(Path file) {
+    static List<X509Certificate> readCertificates(Path file) {
         List<X509Certificate> found = new ArrayList<>();
         var converter = new JcaX509CertificateConverter();
-        for (Object part : parts(file)) {
+        for (Object part : readObjects(file)) {
             if (part instanceof X509CertificateHolder certificate) {
                 try {
                     found.add(converter.getCertificate(certificate));
@@ -52,7 +52,7 @@ final class Pem {
         }
         if (found.isEmpty()) {
             throw new IllegalArgumentException(
-                    file + " has no certificate in PEM form (" + BEGIN + "CERTIFICATE-----)");
+                    file + " has no certificate in PEM form (" + BEGIN_MARKER + "CERTIFICATE-----)");
         }
         return found;
     }
@@ -63,7 +63,7 @@ final class Pem {
      * @throws IllegalArgumentException if the file contains no key, or the key is password-protected
      */
     static PrivateKey key(Path file) {
-        for (Object part : parts(file)) {
+        for (Object part : readObjects(file)) {
             try {
                 switch (part) {
                     case PrivateKeyInfo key -> {
@@ -72,18 +72,18 @@ final class Pem {
                     case PEMKeyPair pair -> {
                         return key(pair.getPrivateKeyInfo());
                     }
-                    case PEMEncryptedKeyPair locked -> throw locked(file);
-                    case PKCS8EncryptedPrivateKeyInfo locked -> throw locked(file);
+                    case PEMEncryptedKeyPair encrypted -> throw encryptedKeyError(file);
+                    case PKCS8EncryptedPrivateKeyInfo encrypted -> throw encryptedKeyError(file);
                     default -> {} // skip curve parameters and certificates
                 }
             } catch (IOException | GeneralSecurityException e) {
                 throw new IllegalArgumentException(file + " has a key of an unknown kind", e);
             }
         }
-        throw new IllegalArgumentException(file + " has no key in PEM form (" + BEGIN + "PRIVATE KEY-----)");
+        throw new IllegalArgumentException(file + " has no key in PEM form (" + BEGIN_MARKER + "PRIVATE KEY-----)");
     }
 
-    private static IllegalArgumentException locked(Path file) {
+    private static IllegalArgumentException encryptedKeyError(Path file) {
         return new IllegalArgumentException(
                 file + " has a password, for which nobody can be asked here: openssl pkey -in"
                         + " OLD -out NEW writes the key without it");
@@ -94,10 +94,10 @@ final class Pem {
         return KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
     }
 
-    private static List<Object> parts(Path file) {
-        String text = text(file);
+    private static List<Object> readObjects(Path file) {
+        String text = readText(file);
         List<Object> parts = new ArrayList<>();
-        try (var parser = new PEMParser(new StringReader(text.substring(Math.max(0, text.indexOf(BEGIN)))))) {
+        try (var parser = new PEMParser(new StringReader(text.substring(Math.max(0, text.indexOf(BEGIN_MARKER)))))) {
             for (Object part = parser.readObject(); part != null; part = parser.readObject()) {
                 parts.add(part);
             }
@@ -107,13 +107,13 @@ final class Pem {
         return parts;
     }
 
-    private static String text(Path file) {
+    private static String readText(Path file) {
         try {
-            if (Files.size(file) > BYTES_MAX) {
-                throw new IllegalArgumentException(file + " is larger than " + BYTES_MAX + " bytes");
+            if (Files.size(file) > FILE_BYTES_MAX) {
+                throw new IllegalArgumentException(file + " is larger than " + FILE_BYTES_MAX + " bytes");
             }
             byte[] bytes = Files.readAllBytes(file);
-            return new String(bytes, charset(bytes));
+            return new String(bytes, detectCharset(bytes));
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("there is no file " + file, e);
         } catch (IOException e) {
@@ -122,8 +122,8 @@ final class Pem {
     }
 
     /** Detects UTF-16 by its byte order mark, because Windows writes redirected output in UTF-16. */
-    private static Charset charset(byte[] bytes) {
-        boolean isWide = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE && bytes[0] != bytes[1];
-        return isWide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
+    private static Charset detectCharset(byte[] bytes) {
+        boolean isUtf16 = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE && bytes[0] != bytes[1];
+        return isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
     }
 }

@@ -35,54 +35,54 @@ import org.slf4j.LoggerFactory;
 public final class SecurePorts implements AutoCloseable {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-    private static final long HANDSHAKE_MILLIS_MAX = 5_000;
-    private static final long LINE_EVERY_NANOS = 1_000_000_000;
+    private static final long HANDSHAKE_TIMEOUT_MILLIS = 5_000;
+    private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SecurePorts.class);
 
     private final TlsFolder folder;
     private final boolean allowsPlain;
-    private final Supplier<Set<String>> members;
-    private final Supplier<SslContext> callers = made(SecurePorts::forCallers);
-    private final Supplier<SslContext> peers = made(this::forPeers);
-    private final AtomicLong refused = new AtomicLong();
-    private final AtomicLong lastLineNanos = new AtomicLong(System.nanoTime() - LINE_EVERY_NANOS);
-    private final ExecutorService handshakes =
+    private final Supplier<Set<String>> memberHosts;
+    private final Supplier<SslContext> clientContext = cachedContext(SecurePorts::forCallers);
+    private final Supplier<SslContext> peerContext = cachedContext(this::forPeers);
+    private final AtomicLong failedHandshakes = new AtomicLong();
+    private final AtomicLong lastLogNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
+    private final ExecutorService handshakeExecutor =
             Executors.newFixedThreadPool(2, Threads.named("tls").factory());
 
     /**
      * @param allowsPlain whether plain text is also allowed with other machines, while a cluster is migrated to TLS
-     * @param members hosts of the cluster's nodes
+     * @param memberHosts hosts of the cluster's nodes
      */
-    public SecurePorts(TlsFolder folder, boolean allowsPlain, Supplier<Set<String>> members) {
+    public SecurePorts(TlsFolder folder, boolean allowsPlain, Supplier<Set<String>> memberHosts) {
         this.folder = folder;
         this.allowsPlain = allowsPlain;
-        this.members = members;
+        this.memberHosts = memberHosts;
     }
 
     /** Secures the public port. Clients on this machine may use plain text. */
     public <C extends ServerChannel> C forCallers(C port) {
-        return guard(port, callers, caller -> allowsPlain || isLocal(caller));
+        return installTls(port, clientContext, caller -> allowsPlain || isLocal(caller));
     }
 
     /** Secures the peer port, where other nodes must present certificates. */
     public <C extends ServerChannel> C forPeers(C port) {
-        return guard(port, peers, caller -> allowsPlain);
+        return installTls(port, peerContext, caller -> allowsPlain);
     }
 
     /** Returns the settings for connections to another node. */
-    public Peer to(String node, InetSocketAddress address) {
+    public Peer peer(String node, InetSocketAddress address) {
         return new Peer(node, address);
     }
 
     /** Returns the number of failed handshakes, incoming and outgoing. */
-    public long refused() {
-        return refused.get();
+    public long failedHandshakes() {
+        return failedHandshakes.get();
     }
 
     @Override
     public void close() {
-        handshakes.shutdownNow();
+        handshakeExecutor.shutdownNow();
     }
 
     /** Returns whether the caller is on this machine: its address is a loopback address or equals the local address. */
@@ -92,15 +92,20 @@ public final class SecurePorts implements AutoCloseable {
                 && (from.getAddress().isLoopbackAddress() || from.getAddress().equals(to.getAddress()));
     }
 
-    private <C extends ServerChannel> C guard(C port, Supplier<SslContext> keys, Predicate<Channel> mayBePlain) {
+    private <C extends ServerChannel> C installTls(
+            C port, Supplier<SslContext> keys, Predicate<Channel> isPlainAllowed) {
         port.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
                 Channel connection = (Channel) message;
-                Function<Channel, SslHandler> secure = on -> handler(keys.get().newHandler(on.alloc(), handshakes), on);
+                Function<Channel, SslHandler> secure =
+                        channel -> configureHandler(keys.get().newHandler(channel.alloc(), handshakeExecutor), channel);
                 connection
                         .pipeline()
-                        .addFirst(mayBePlain.test(connection) ? new PlainOrSecure(secure) : secure.apply(connection));
+                        .addFirst(
+                                isPlainAllowed.test(connection)
+                                        ? new OptionalTlsHandler(secure)
+                                        : secure.apply(connection));
                 context.fireChannelRead(connection);
             }
         });
@@ -114,61 +119,62 @@ public final class SecurePorts implements AutoCloseable {
     public final class Peer {
 
         private final InetSocketAddress address;
-        private final Supplier<SslContext> keys;
-        private volatile boolean plain;
-        private volatile boolean worked = true;
+        private final Supplier<SslContext> sslContext;
+        private volatile boolean usesPlainText;
+        private volatile boolean lastAttemptSucceeded = true;
 
         private Peer(String node, InetSocketAddress address) {
             this.address = address;
-            this.keys = made(material -> forPeer(material, node));
+            this.sslContext = cachedContext(material -> forPeer(material, node));
         }
 
         /** Adds TLS to an outgoing connection before it connects, unless this attempt uses plain text. */
         public <C extends Channel> C secure(C connection) {
-            plain = allowsPlain && plain == worked;
-            worked = false;
-            if (!plain) {
-                SslHandler handler = keys.get()
-                        .newHandler(connection.alloc(), address.getHostString(), address.getPort(), handshakes);
-                connection.pipeline().addFirst(handler(handler, connection));
+            usesPlainText = allowsPlain && usesPlainText == lastAttemptSucceeded;
+            lastAttemptSucceeded = false;
+            if (!usesPlainText) {
+                SslHandler handler = sslContext
+                        .get()
+                        .newHandler(connection.alloc(), address.getHostString(), address.getPort(), handshakeExecutor);
+                connection.pipeline().addFirst(configureHandler(handler, connection));
             }
             return connection;
         }
 
         /** Records that the peer answered on the newest connection. */
-        public void works() {
-            worked = true;
+        public void recordSuccess() {
+            lastAttemptSucceeded = true;
         }
     }
 
-    private SslHandler handler(SslHandler made, Channel connection) {
-        made.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
-        made.handshakeFuture().addListener(done -> {
+    private SslHandler configureHandler(SslHandler sslHandler, Channel connection) {
+        sslHandler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
+        sslHandler.handshakeFuture().addListener(done -> {
             // Count only TLS errors. An unreachable peer or a closed connection is not a refusal.
-            if (done.cause() instanceof SSLException why && connection.remoteAddress() != null) {
-                failed(connection.remoteAddress(), why);
+            if (done.cause() instanceof SSLException failure && connection.remoteAddress() != null) {
+                recordFailure(connection.remoteAddress(), failure);
             }
         });
-        return made;
+        return sslHandler;
     }
 
-    private void failed(SocketAddress with, SSLException why) {
-        if (allowsPlain && why instanceof NotSslRecordException) {
+    private void recordFailure(SocketAddress remoteAddress, SSLException failure) {
+        if (allowsPlain && failure instanceof NotSslRecordException) {
             return; // the next attempt uses plain text
         }
-        refused.incrementAndGet();
-        long last = lastLineNanos.get();
+        failedHandshakes.incrementAndGet();
+        long last = lastLogNanos.get();
         long now = System.nanoTime();
-        if (now - last >= LINE_EVERY_NANOS && lastLineNanos.compareAndSet(last, now)) {
-            LOG.warn("event=tls-refused with={} why=\"{}\"", with, reason(why));
+        if (now - last >= LOG_INTERVAL_NANOS && lastLogNanos.compareAndSet(last, now)) {
+            LOG.warn("event=tls-refused with={} why=\"{}\"", remoteAddress, reason(failure));
         }
     }
 
-    private static String reason(SSLException why) {
-        if (why instanceof NotSslRecordException) {
+    private static String reason(SSLException failure) {
+        if (failure instanceof NotSslRecordException) {
             return "it speaks plain text";
         }
-        Throwable cause = why;
+        Throwable cause = failure;
         while (cause.getCause() != null && cause.getCause() != cause) {
             cause = cause.getCause();
         }
@@ -176,17 +182,18 @@ public final class SecurePorts implements AutoCloseable {
     }
 
     /** Returns a supplier that caches a TLS context, and rebuilds it whenever the certificates are renewed. */
-    private Supplier<SslContext> made(Function<Material, SslContextBuilder> how) {
+    private Supplier<SslContext> cachedContext(Function<Material, SslContextBuilder> builderFactory) {
         return new Supplier<>() {
             private Optional<Material> of = Optional.empty();
             private SslContext made;
 
             @Override
             public synchronized SslContext get() {
-                Material now = folder.now();
+                Material now = folder.current();
                 if (of.isEmpty() || of.get() != now) {
                     try {
-                        made = how.apply(now)
+                        made = builderFactory
+                                .apply(now)
                                 .sslProvider(SslProvider.JDK)
                                 .protocols(PROTOCOLS)
                                 .build();
@@ -214,14 +221,14 @@ public final class SecurePorts implements AutoCloseable {
     private SslContextBuilder forPeers(Material material) {
         return SslContextBuilder.forServer(
                         material.node().key(), material.node().certificates())
-                .trustManager(new NodeTrust(material.authorities(), Optional.empty(), members))
+                .trustManager(new NodeTrustManager(material.authorities(), Optional.empty(), memberHosts))
                 .clientAuth(ClientAuth.REQUIRE);
     }
 
     private SslContextBuilder forPeer(Material material, String node) {
         return SslContextBuilder.forClient()
                 .keyManager(material.node().key(), material.node().certificates())
-                .trustManager(new NodeTrust(material.authorities(), Optional.of(node), members))
+                .trustManager(new NodeTrustManager(material.authorities(), Optional.of(node), memberHosts))
                 .endpointIdentificationAlgorithm("HTTPS");
     }
 }

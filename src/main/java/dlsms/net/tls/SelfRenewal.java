@@ -14,36 +14,36 @@ import org.slf4j.LoggerFactory;
 /** Renews a node's certificate from {@code dlsms certs}, if the authority's key is in the node's TLS folder. */
 public final class SelfRenewal {
 
-    private static final Duration RENEWED_BEFORE = Duration.ofDays(90);
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final Duration RENEWAL_WINDOW = Duration.ofDays(90);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
     private static final Duration RETRY_INTERVAL = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(SelfRenewal.class);
 
     private final Path folder;
     private Instant lastAttempt = Instant.EPOCH;
-    private Duration pause = Duration.ZERO;
+    private Duration delay = Duration.ZERO;
 
     public SelfRenewal(Path folder) {
         this.folder = folder;
     }
 
     /** Returns whether {@code dlsms certs} has issued the certificate. */
-    public static boolean isOwn(KeyAndCertificates node) {
+    public static boolean isSelfIssued(KeyAndCertificates node) {
         return CertificateNames.node(node.chain().getFirst()).isPresent();
     }
 
-    public boolean hasKey() {
-        return Files.exists(folder.resolve(Authority.KEY));
+    public boolean hasAuthorityKey() {
+        return Files.exists(folder.resolve(CertificateAuthority.KEY_FILE));
     }
 
     /** Returns why the files in the folder don't allow a renewal. */
     public Optional<String> obstacle() {
-        Path authority = folder.resolve(TlsFolder.AUTHORITY);
-        Path certificate = folder.resolve(TlsFolder.CERTIFICATE);
+        Path authority = folder.resolve(TlsFolder.AUTHORITY_FILE);
+        Path certificate = folder.resolve(TlsFolder.CERTIFICATE_FILE);
         try {
-            var signer = KeyAndCertificates.read(authority, folder.resolve(Authority.KEY));
-            Pem.certificates(certificate)
+            var signer = KeyAndCertificates.read(authority, folder.resolve(CertificateAuthority.KEY_FILE));
+            Pem.readCertificates(certificate)
                     .getFirst()
                     .verify(signer.chain().getFirst().getPublicKey());
         } catch (IllegalArgumentException e) {
@@ -56,7 +56,7 @@ public final class SelfRenewal {
 
     /** Renews the certificate if it expires soon. Called periodically by one thread. */
     public void renewIfDue(Instant now) {
-        if (Duration.between(lastAttempt, now).abs().compareTo(pause) < 0 || !hasKey()) {
+        if (Duration.between(lastAttempt, now).abs().compareTo(delay) < 0 || !hasAuthorityKey()) {
             return;
         }
         Optional<String> failure;
@@ -65,20 +65,20 @@ public final class SelfRenewal {
         } catch (IOException | IllegalArgumentException e) {
             failure = Optional.of(e.toString());
         }
-        failure.ifPresent(why -> LOG.error("event=certificate-not-extended folder={} why=\"{}\"", folder, why));
+        failure.ifPresent(reason -> LOG.error("event=certificate-not-extended folder={} why=\"{}\"", folder, reason));
         lastAttempt = now;
-        pause = failure.isPresent() ? RETRY_INTERVAL : INTERVAL;
+        delay = failure.isPresent() ? RETRY_INTERVAL : CHECK_INTERVAL;
     }
 
     private Optional<String> renew(Instant now) throws IOException {
-        Path file = folder.resolve(TlsFolder.CERTIFICATE);
-        X509Certificate certificate = Pem.certificates(file).getFirst();
+        Path file = folder.resolve(TlsFolder.CERTIFICATE_FILE);
+        X509Certificate certificate = Pem.readCertificates(file).getFirst();
         if (CertificateNames.node(certificate).isEmpty() || !isDue(certificate, now)) {
             return Optional.empty();
         }
         Optional<String> obstacle = obstacle();
         if (obstacle.isEmpty()) {
-            Authority.existing(folder, now).extend(file, now);
+            CertificateAuthority.open(folder, now).extend(file, now);
             LOG.info("event=certificate-extended folder={}", folder);
         }
         return obstacle;
@@ -86,7 +86,7 @@ public final class SelfRenewal {
 
     /** A certificate that isn't valid yet was renewed while the clock was wrong. */
     private static boolean isDue(X509Certificate certificate, Instant now) {
-        return certificate.getNotAfter().toInstant().isBefore(now.plus(RENEWED_BEFORE))
+        return certificate.getNotAfter().toInstant().isBefore(now.plus(RENEWAL_WINDOW))
                 || certificate.getNotBefore().toInstant().isAfter(now);
     }
 }

@@ -15,10 +15,10 @@ public final class ServerTrust {
      *
      * @throws IllegalArgumentException if the file is invalid; the message names the file and the problem
      */
-    public static SSLContext in(Path file) {
+    public static SSLContext fromFile(Path file) {
         try {
             var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {NodeTrust.trust(Pem.certificates(file))}, null);
+            context.init(null, new TrustManager[] {NodeTrustManager.trustManagerFor(Pem.readCertificates(file))}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS is in every JDK", e);

@@ -19,24 +19,24 @@ import org.slf4j.LoggerFactory;
  */
 public final class TlsFolder {
 
-    public static final String AUTHORITY = "ca.crt";
-    public static final String CERTIFICATE = "node.crt";
-    public static final String KEY = "node.key";
+    public static final String AUTHORITY_FILE = "ca.crt";
+    public static final String CERTIFICATE_FILE = "node.crt";
+    public static final String KEY_FILE = "node.key";
 
     /** The file name of the optional separate certificate for client connections. */
-    public static final String PUBLIC_CERTIFICATE = "public.crt";
+    public static final String PUBLIC_CERTIFICATE_FILE = "public.crt";
 
-    public static final String PUBLIC_KEY = "public.key";
+    public static final String PUBLIC_KEY_FILE = "public.key";
 
-    static final Duration WARN_BEFORE = Duration.ofDays(14);
-    static final Duration WARN_EVERY = Duration.ofHours(12);
+    static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(14);
+    static final Duration WARNING_INTERVAL = Duration.ofHours(12);
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsFolder.class);
 
     private final Path folder;
-    private final boolean callsNodes;
+    private final boolean hasPeers;
     private volatile Material material;
-    private List<String> seen;
+    private List<String> lastFingerprints;
     private Instant nextWarning = Instant.MIN;
 
     /**
@@ -49,12 +49,12 @@ public final class TlsFolder {
     public record Material(KeyAndCertificates node, KeyAndCertificates callers, List<X509Certificate> authorities) {
 
         /** Returns the earliest expiry time of this node's certificates. */
-        public Instant end() {
-            return node.end().isBefore(callers.end()) ? node.end() : callers.end();
+        public Instant expiry() {
+            return node.expiry().isBefore(callers.expiry()) ? node.expiry() : callers.expiry();
         }
 
         /** Returns when the authority of this node's certificate expires, or empty if it isn't among the trusted. */
-        public Optional<Instant> authorityEnd() {
+        public Optional<Instant> authorityExpiry() {
             var issuer = node.chain().getLast().getIssuerX500Principal();
             return authorities.stream()
                     .filter(each -> each.getSubjectX500Principal().equals(issuer))
@@ -63,8 +63,8 @@ public final class TlsFolder {
         }
 
         /** Returns the name of the file whose certificate expires first. */
-        private String firstFile() {
-            return callers.end().isBefore(node.end()) ? PUBLIC_CERTIFICATE : CERTIFICATE;
+        private String firstExpiringFile() {
+            return callers.expiry().isBefore(node.expiry()) ? PUBLIC_CERTIFICATE_FILE : CERTIFICATE_FILE;
         }
     }
 
@@ -80,69 +80,70 @@ public final class TlsFolder {
     /**
      * Reads the folder of a node.
      *
-     * @param callsNodes whether there are other nodes; a single node may use a server-only certificate
+     * @param hasPeers whether there are other nodes; a single node may use a server-only certificate
      * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
      */
-    public TlsFolder(Path folder, boolean callsNodes) {
+    public TlsFolder(Path folder, boolean hasPeers) {
         this.folder = folder;
-        this.callsNodes = callsNodes;
-        seen = state();
+        this.hasPeers = hasPeers;
+        lastFingerprints = fingerprint();
         material = read();
     }
 
-    public Material now() {
+    public Material current() {
         return material;
     }
 
     /** Reads the files again if they have changed. Called periodically by one thread. */
     public void reloadIfChanged(Instant now) {
-        List<String> state = state();
-        if (!state.equals(seen)) {
-            seen = state;
+        List<String> fingerprints = fingerprint();
+        if (!fingerprints.equals(lastFingerprints)) {
+            lastFingerprints = fingerprints;
             try {
                 material = read();
                 nextWarning = Instant.MIN;
-                LOG.info("event=tls-renewed folder={} ends={}", folder, material.end());
+                LOG.info("event=tls-renewed folder={} ends={}", folder, material.expiry());
             } catch (IllegalArgumentException e) {
                 LOG.error(
                         "event=tls-not-renewed the old certificates stay in use until {}: {}",
-                        material.end(),
+                        material.expiry(),
                         e.getMessage());
             }
         }
-        if (now.isAfter(material.end().minus(WARN_BEFORE)) && now.isAfter(nextWarning)) {
-            nextWarning = now.plus(WARN_EVERY);
+        if (now.isAfter(material.expiry().minus(EXPIRY_WARNING_PERIOD)) && now.isAfter(nextWarning)) {
+            nextWarning = now.plus(WARNING_INTERVAL);
             LOG.warn(
                     "event=certificate-ends folder={} file={} at={} renew it before: no restart is needed",
                     folder,
-                    material.firstFile(),
-                    material.end());
+                    material.firstExpiringFile(),
+                    material.expiry());
         }
     }
 
     private Material read() {
-        KeyAndCertificates node = KeyAndCertificates.read(folder.resolve(CERTIFICATE), folder.resolve(KEY));
-        if (callsNodes && !node.isForClients()) {
-            throw new IllegalArgumentException(folder.resolve(CERTIFICATE)
+        KeyAndCertificates node = KeyAndCertificates.read(folder.resolve(CERTIFICATE_FILE), folder.resolve(KEY_FILE));
+        if (hasPeers && !node.allowsClientAuth()) {
+            throw new IllegalArgumentException(folder.resolve(CERTIFICATE_FILE)
                     + " is a certificate for servers only (its extended key usage lacks clientAuth), and nodes also"
                     + " call each other with it. Public authorities no longer issue others: 'dlsms certs' makes "
-                    + CERTIFICATE + ", and this one may be " + PUBLIC_CERTIFICATE);
+                    + CERTIFICATE_FILE + ", and this one may be " + PUBLIC_CERTIFICATE_FILE);
         }
-        Path other = folder.resolve(PUBLIC_CERTIFICATE);
-        KeyAndCertificates callers =
-                Files.exists(other) ? KeyAndCertificates.read(other, folder.resolve(PUBLIC_KEY)) : node;
-        return new Material(node, callers, Pem.certificates(folder.resolve(AUTHORITY)));
+        Path publicCertificate = folder.resolve(PUBLIC_CERTIFICATE_FILE);
+        KeyAndCertificates callers = Files.exists(publicCertificate)
+                ? KeyAndCertificates.read(publicCertificate, folder.resolve(PUBLIC_KEY_FILE))
+                : node;
+        return new Material(node, callers, Pem.readCertificates(folder.resolve(AUTHORITY_FILE)));
     }
 
-    private List<String> state() {
-        return Stream.of(AUTHORITY, CERTIFICATE, KEY, PUBLIC_CERTIFICATE, PUBLIC_KEY)
+    private List<String> fingerprint() {
+        return Stream.of(AUTHORITY_FILE, CERTIFICATE_FILE, KEY_FILE, PUBLIC_CERTIFICATE_FILE, PUBLIC_KEY_FILE)
                 .map(folder::resolve)
-                .map(TlsFolder::state)
+                .map(TlsFolder::fingerprint)
                 .toList();
     }
 
     // Returns a fingerprint of the file's identity, size and modification time. Follows symbolic links.
-    static String state(Path file) {
+    static String fingerprint(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
             return attributes.fileKey() + " " + attributes.size() + " " + attributes.lastModifiedTime();

@@ -1,13 +1,13 @@
 package dlsms.service.grpc;
 
 import com.google.protobuf.Message;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
 import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
-import dlsms.service.CallTimes;
+import dlsms.service.CallTimeouts;
 import dlsms.service.DeskLookups;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -59,17 +59,17 @@ public final class CallContext {
      * @param requestId the id in the request message, or empty; it takes precedence over the id in the metadata
      */
     public Call call(String requestId) {
-        var terms = admitted.terms();
-        String id = requestId.isEmpty() ? terms.requestId() : requestId;
-        Duration left = CallTimes.beforeEnd(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-        return new Call(admitted.actor(), id, left, terms.freshness(), context::isCancelled, origin.address());
+        var options = admitted.options();
+        String id = requestId.isEmpty() ? options.requestId() : requestId;
+        Duration timeout = CallTimeouts.minusMargin(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
+        return new Call(admitted.actor(), id, timeout, options.freshness(), context::isCancelled, origin.address());
     }
 
     /**
      * Creates the {@link Call} for a write whose command depends on the state or the clock, so that a retry must be
      * recognized by its request message. The message must not contain a password, because its hash is logged.
      */
-    public Call resolving(Message request) {
+    public Call callWithInputHash(Message request) {
         Call call = call("");
         if (call.requestId().isEmpty()) {
             return call;
@@ -94,7 +94,7 @@ public final class CallContext {
      * @param number the user id in the request, or 0 for the caller
      */
     public UserId user(int number) {
-        return number == 0 ? admitted.actor().user() : DeskLookups.logged(admitted.actor(), new UserId(number));
+        return number == 0 ? admitted.actor().user() : DeskLookups.log(admitted.actor(), new UserId(number));
     }
 
     /** Returns the caller's token as it was sent, or an empty string. */
@@ -108,15 +108,15 @@ public final class CallContext {
     }
 
     /** Checks that the caller has signed in recently, where a strict installation requires that. */
-    public Result<Inputs.Success> recentSignIn() {
-        return Inputs.check(guard.needsRecentSignIn(admitted.token()));
+    public Result<Inputs.Success> requireRecentSignIn() {
+        return Inputs.check(guard.checkRecentSignIn(admitted.token()));
     }
 
     public CallOrigin origin() {
         return origin;
     }
 
-    void answersFrom(Result.Basis state) {
+    void setBasis(Result.Basis state) {
         basis = state;
     }
 

@@ -3,11 +3,11 @@ package dlsms.service.grpc;
 import dlsms.net.gate.CallerAddress;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
-import dlsms.service.CallTerms;
-import dlsms.service.CallTimes;
+import dlsms.service.CallTimeouts;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
+import dlsms.service.RequestOptions;
 import dlsms.service.Result;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
@@ -31,9 +31,9 @@ final class CallInterceptor implements ServerInterceptor {
 
     private static final Map<String, Metadata.Key<String>> KEYS = Stream.of(
                     CallGuard.AUTHORIZATION,
-                    CallTerms.REQUEST_ID,
-                    CallTerms.CONSISTENCY,
-                    CallTerms.MIN_INDEX,
+                    RequestOptions.REQUEST_ID,
+                    RequestOptions.CONSISTENCY,
+                    RequestOptions.MIN_INDEX,
                     CallOrigin.FORWARDED_FOR)
             .collect(Collectors.toUnmodifiableMap(
                     Function.identity(), name -> Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
@@ -48,7 +48,7 @@ final class CallInterceptor implements ServerInterceptor {
         this.methods = methods;
     }
 
-    /** Builds gRPC metadata from a lookup function. This is the inverse of {@link #text}. */
+    /** Builds gRPC metadata from a lookup function. This is the inverse of {@link #header}. */
     static Metadata metadata(Function<String, Optional<String>> texts) {
         var headers = new Metadata();
         KEYS.forEach((name, key) -> texts.apply(name).ifPresent(text -> headers.put(key, text)));
@@ -56,7 +56,7 @@ final class CallInterceptor implements ServerInterceptor {
     }
 
     /** Returns the value of one of the metadata keys in {@link #KEYS}. */
-    static Optional<String> text(Metadata headers, String key) {
+    static Optional<String> header(Metadata headers, String key) {
         return Optional.ofNullable(headers.get(KEYS.get(key)));
     }
 
@@ -67,40 +67,41 @@ final class CallInterceptor implements ServerInterceptor {
         MethodRule method = methods.of(name);
         Optional<StreamInfo> stream = StreamInfo.current();
         var origin = new CallOrigin(
-                stream.map(info -> info.arrival().caller()).orElse(CallerAddress.UNKNOWN),
+                stream.map(info -> info.admission().caller()).orElse(CallerAddress.UNKNOWN),
                 Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
-                text(headers, CallOrigin.FORWARDED_FOR));
-        var answering = new IndexedCall<>(
+                header(headers, CallOrigin.FORWARDED_FOR));
+        var indexedCall = new IndexedCall<>(
                 call,
                 gateway,
-                problem -> guard.logRefusal(name, problem, text(headers, CallGuard.AUTHORIZATION), origin));
-        Optional<Failure.Busy> busy = guard.busy(
-                method, stream.flatMap(info -> info.arrival().permit().refusedFor()));
+                problem -> guard.logRefusal(name, problem, header(headers, CallGuard.AUTHORIZATION), origin));
+        Optional<Failure.Busy> busy = guard.checkOverload(
+                method, stream.flatMap(info -> info.admission().permit().refusingLimit()));
         if (busy.isPresent()) {
-            return refuse(answering, busy.get());
+            return refuse(indexedCall, busy.get());
         }
-        Optional<Failure> flaw = stream.filter(StreamInfo::hasInvalidTimeout)
-                .map(invalid -> CallTerms.bad("grpc-timeout", "1 to 8 digits and one of H, M, S, m, u, n"));
-        return switch (guard.admit(method, key -> text(headers, key), origin.address(), flaw)) {
+        Optional<Failure> protocolError = stream.filter(StreamInfo::hasInvalidTimeout)
+                .map(invalid ->
+                        RequestOptions.invalidValue("grpc-timeout", "1 to 8 digits and one of H, M, S, m, u, n"));
+        return switch (guard.admit(method, key -> header(headers, key), origin.address(), protocolError)) {
             case Result.Ok<CallGuard.Admitted>(var admitted, var ignored) -> {
-                var incoming = new CallContext(guard, admitted, origin, deadline(), Context.current());
-                answering.isFor(incoming);
+                var callContext = new CallContext(guard, admitted, origin, deadline(), Context.current());
+                indexedCall.attach(callContext);
                 yield Contexts.interceptCall(
-                        Context.current().withValue(CallContext.KEY, incoming), answering, headers, next);
+                        Context.current().withValue(CallContext.KEY, callContext), indexedCall, headers, next);
             }
-            case Result.Failed<CallGuard.Admitted>(Failure failure, var ignored) -> refuse(answering, failure);
+            case Result.Failed<CallGuard.Admitted>(Failure failure, var ignored) -> refuse(indexedCall, failure);
         };
     }
 
     private static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, Failure failure) {
         Problem problem = Problem.of(failure);
-        call.close(Errors.statusOf(problem), Errors.trailersOf(problem));
+        call.close(GrpcErrors.statusOf(problem), GrpcErrors.trailersOf(problem));
         return new ServerCall.Listener<>() {};
     }
 
     private static Deadline deadline() {
-        // The context has a deadline unless the server was built without StreamWatch.
-        Deadline set = Context.current().getDeadline();
-        return set == null ? Deadline.after(CallTimes.USUAL.toNanos(), TimeUnit.NANOSECONDS) : set;
+        // The context has a deadline unless the server was built without StreamLimiter.
+        Deadline deadline = Context.current().getDeadline();
+        return deadline == null ? Deadline.after(CallTimeouts.DEFAULT.toNanos(), TimeUnit.NANOSECONDS) : deadline;
     }
 }

@@ -2,8 +2,8 @@ package dlsms.service.grpc;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.value.Slot;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -26,16 +26,16 @@ public final class Convert {
     /** Converts a required timestamp, truncating it to microseconds. */
     public static Result<Instant> instant(String field, Timestamp time) {
         if (time.equals(Timestamp.getDefaultInstance())) {
-            return bad(field, field + " is missing");
+            return badTime(field, field + " is missing");
         }
         return Timestamps.isValid(time)
                 ? Result.ok(Instant.ofEpochSecond(time.getSeconds(), time.getNanos())
                         .truncatedTo(ChronoUnit.MICROS))
-                : bad(field, field + " is not a time of the years 1 to 9999");
+                : badTime(field, field + " is not a time of the years 1 to 9999");
     }
 
-    private static Result<Instant> bad(String field, String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_TIME, field, text));
+    private static Result<Instant> badTime(String field, String text) {
+        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_TIME, field, text));
     }
 
     /**
@@ -52,10 +52,10 @@ public final class Convert {
      */
     public static Result<Optional<Slot>> window(Timestamp start, Timestamp end) {
         boolean absent = start.equals(Timestamp.getDefaultInstance()) && end.equals(Timestamp.getDefaultInstance());
-        return absent ? Result.ok(Optional.empty()) : ordered(start, end).map(Optional::of);
+        return absent ? Result.ok(Optional.empty()) : orderedSlot(start, end).map(Optional::of);
     }
 
-    public static Result<Slot> ordered(Timestamp start, Timestamp end) {
+    public static Result<Slot> orderedSlot(Timestamp start, Timestamp end) {
         return slot(start, end)
                 .flatMap(slot -> slot.start().isBefore(slot.end())
                         ? Result.ok(slot)
@@ -63,11 +63,11 @@ public final class Convert {
     }
 
     /** Checks that a boolean field is set, so that an omitted field is not taken as false. */
-    public static Result<Inputs.Success> given(boolean isGiven, String field) {
-        return isGiven ? Inputs.check() : badValue(field, field + " must be true or false");
+    public static Result<Inputs.Success> requireSet(boolean isSet, String field) {
+        return isSet ? Inputs.check() : badValue(field, field + " must be true or false");
     }
 
     public static <T> Result<T> badValue(String field, String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
+        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text));
     }
 }

@@ -5,7 +5,7 @@ import dlsms.net.gate.CallerAddress;
 import dlsms.net.gate.Gate;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
-import dlsms.service.CallTimes;
+import dlsms.service.CallTimeouts;
 import dlsms.service.Problem;
 import dlsms.service.Result;
 import dlsms.service.Sessions;
@@ -49,10 +49,10 @@ public final class DirectCalls {
     private final Gate gate;
     private final ScheduledExecutorService timer;
 
-    /** @param watch intercepts every call */
+    /** @param interceptor intercepts every call */
     DirectCalls(
             List<ServerServiceDefinition> services,
-            ServerInterceptor watch,
+            ServerInterceptor interceptor,
             CallGuard guard,
             Gate gate,
             ScheduledExecutorService timer) {
@@ -60,7 +60,7 @@ public final class DirectCalls {
         this.gate = gate;
         this.timer = timer;
         services.stream()
-                .flatMap(service -> ServerInterceptors.intercept(service, watch).getMethods().stream())
+                .flatMap(service -> ServerInterceptors.intercept(service, interceptor).getMethods().stream())
                 .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
     }
 
@@ -68,12 +68,12 @@ public final class DirectCalls {
      * The caller of a method.
      *
      * @param metadata returns the value of a metadata key, or empty if the caller didn't send the key
-     * @param thread runs the call's callbacks
+     * @param executor runs the call's callbacks
      */
-    public record Caller(SocketAddress peer, Function<String, Optional<String>> metadata, Executor thread) {}
+    public record Caller(SocketAddress peer, Function<String, Optional<String>> metadata, Executor executor) {}
 
     /** Receives the responses of a call. Its methods may be called on any thread, but never concurrently. */
-    public interface Answers {
+    public interface Responder {
 
         /** Returns whether the caller can accept another message. Streams check this before sending. */
         boolean isReady();
@@ -81,7 +81,7 @@ public final class DirectCalls {
         void send(Message message);
 
         /** Signals the end of the call. No more messages follow. */
-        void end(End end);
+        void end(Completion end);
 
         /** Runs the action after {@link #end}, once the response no longer needs memory. */
         default void whenSent(Runnable action) {
@@ -96,13 +96,13 @@ public final class DirectCalls {
      * @param index the log index of the state on which the response is based
      * @param replayed whether this repeats the response to an earlier request with the same id
      */
-    public record End(Optional<Problem> problem, String index, boolean replayed) {}
+    public record Completion(Optional<Problem> problem, String index, boolean replayed) {}
 
     /** A call in progress. */
     public interface Call {
 
         /** Signals that the caller can accept messages again. */
-        void ready();
+        void onReady();
 
         /** Cancels the call because the caller has disconnected. */
         void cancel();
@@ -114,8 +114,8 @@ public final class DirectCalls {
     }
 
     /** Calls a method by its full name. Must be called on the caller's thread. */
-    public Call begin(String method, Message request, Caller caller, Answers answers) {
-        return begin(method, () -> request, caller, answers);
+    public Call start(String method, Message request, Caller caller, Responder responder) {
+        return start(method, () -> request, caller, responder);
     }
 
     /**
@@ -123,14 +123,14 @@ public final class DirectCalls {
      *
      * @param request builds the request; if it throws, the call is cancelled and the exception propagates
      */
-    public Call begin(String method, Supplier<Message> request, Caller caller, Answers answers) {
-        return begin(methods.get(method), request, caller, answers);
+    public Call start(String method, Supplier<Message> request, Caller caller, Responder responder) {
+        return start(methods.get(method), request, caller, responder);
     }
 
     /** Returns the error for a caller who may not use a method, so that a large request need not be received. */
-    public Optional<Problem> refusal(String method, Caller caller) {
+    public Optional<Problem> checkAccess(String method, Caller caller) {
         CallerAddress from = gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        if (guard.admit(GrpcApi.METHODS.of(method), caller.metadata(), from, Optional.empty())
+        if (guard.admit(GrpcApi.METHOD_RULES.of(method), caller.metadata(), from, Optional.empty())
                 instanceof Result.Failed<?> failed) {
             Problem problem = Problem.of(failed.failure());
             logRefusal(method, problem, caller);
@@ -150,8 +150,8 @@ public final class DirectCalls {
      * Returns the token that replaces the caller's, if its renewal is due. Methods that anybody may call renew nothing:
      * they include signing in and out, and shared caches may store their responses.
      */
-    public Optional<Sessions.Renewed> renewedToken(String method, String token) {
-        MethodRule rule = GrpcApi.METHODS.of(method);
+    public Optional<Sessions.RenewedToken> renewedToken(String method, String token) {
+        MethodRule rule = GrpcApi.METHOD_RULES.of(method);
         // Open pages read on their own, so they report the user's activity by reading the session.
         boolean isActivity = rule.effect() == MethodRule.Effect.WRITES || method.equals(GET_SESSION);
         return rule.callers() == MethodRule.Callers.ANYBODY
@@ -168,22 +168,23 @@ public final class DirectCalls {
         return (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
     }
 
-    private <Q, R> Call begin(
-            ServerMethodDefinition<Q, R> method, Supplier<Message> request, Caller caller, Answers answers) {
-        MethodRule rule = GrpcApi.METHODS.of(method.getMethodDescriptor().getFullMethodName());
-        var arrival = gate.arrive(
-                StreamWatch.kind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        Context known = Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(arrival, false), IS_DIRECT, true);
-        Context.CancellableContext context = time(rule.time())
-                .map(time -> known.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
-                .orElseGet(known::withCancellation);
-        var call = new DirectCall<>(method.getMethodDescriptor(), caller, answers, context);
+    private <Q, R> Call start(
+            ServerMethodDefinition<Q, R> method, Supplier<Message> request, Caller caller, Responder responder) {
+        MethodRule rule = GrpcApi.METHOD_RULES.of(method.getMethodDescriptor().getFullMethodName());
+        var admission = gate.admit(
+                StreamLimiter.permitKind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
+        Context baseContext =
+                Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(admission, false), IS_DIRECT, true);
+        Context.CancellableContext context = timeout(rule.time())
+                .map(time -> baseContext.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
+                .orElseGet(baseContext::withCancellation);
+        var call = new DirectCall<>(method.getMethodDescriptor(), caller, responder, context);
         context.addListener(
-                over -> {
-                    arrival.permit().giveBack();
+                cancelled -> {
+                    admission.permit().release();
                     call.expire();
                 },
-                caller.thread());
+                caller.executor());
         Class<Q> type = marshaller(method.getMethodDescriptor()).getMessageClass();
         try {
             context.run(() ->
@@ -195,10 +196,10 @@ public final class DirectCalls {
         return call;
     }
 
-    private static Optional<Duration> time(MethodRule.Time time) {
+    private static Optional<Duration> timeout(MethodRule.Time time) {
         return switch (time) {
-            case USUAL -> Optional.of(CallTimes.USUAL);
-            case HOUR, UPLOAD -> Optional.of(CallTimes.HOUR);
+            case USUAL -> Optional.of(CallTimeouts.DEFAULT);
+            case HOUR, UPLOAD -> Optional.of(CallTimeouts.LONG_RUNNING);
             case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends such streams
         };
     }
@@ -211,50 +212,51 @@ public final class DirectCalls {
 
         private final MethodDescriptor<Q, R> method;
         private final Caller caller;
-        private final Answers answers;
+        private final Responder responder;
         private final Context.CancellableContext context;
         private Optional<Listener<Q>> listener = Optional.empty();
-        private volatile boolean isOver;
+        private volatile boolean isClosed;
         private volatile boolean isCancelled;
 
-        DirectCall(MethodDescriptor<Q, R> method, Caller caller, Answers answers, Context.CancellableContext context) {
+        DirectCall(
+                MethodDescriptor<Q, R> method, Caller caller, Responder responder, Context.CancellableContext context) {
             this.method = method;
             this.caller = caller;
-            this.answers = answers;
+            this.responder = responder;
             this.context = context;
         }
 
         void start(ServerMethodDefinition<Q, R> definition, Supplier<Q> request, Metadata headers) {
-            Listener<Q> begun = definition.getServerCallHandler().startCall(this, headers);
-            listener = Optional.of(begun);
-            if (!isOver) {
-                begun.onMessage(request.get());
-                begun.onHalfClose();
+            Listener<Q> callListener = definition.getServerCallHandler().startCall(this, headers);
+            listener = Optional.of(callListener);
+            if (!isClosed) {
+                callListener.onMessage(request.get());
+                callListener.onHalfClose();
             }
         }
 
         @Override
-        public void ready() {
-            if (!isOver) {
+        public void onReady() {
+            if (!isClosed) {
                 listener.ifPresent(Listener::onReady);
             }
         }
 
         @Override
         public void cancel() {
-            if (!isOver) {
-                isOver = true;
+            if (!isClosed) {
+                isClosed = true;
                 isCancelled = true;
                 context.cancel(null);
                 listener.ifPresent(Listener::onCancel);
             }
         }
 
-        /** Cancels the call with TOO_LATE when its deadline passes, unless it has already ended. */
+        /** Cancels the call with DEADLINE_EXCEEDED when its deadline passes, unless it has already ended. */
         void expire() {
-            if (!isOver) {
+            if (!isClosed) {
                 cancel();
-                answers.end(new End(Optional.of(Problem.TOO_LATE), "", false));
+                responder.end(new Completion(Optional.of(Problem.DEADLINE_EXCEEDED), "", false));
             }
         }
 
@@ -266,28 +268,28 @@ public final class DirectCalls {
 
         @Override
         public void sendMessage(R message) {
-            if (!isOver) {
-                answers.send((Message) message);
+            if (!isClosed) {
+                responder.send((Message) message);
             }
         }
 
         @Override
         public void close(Status status, Metadata trailers) {
-            if (isOver) {
+            if (isClosed) {
                 return;
             }
-            isOver = true;
-            answers.end(new End(
-                    status.isOk() ? Optional.empty() : Optional.of(Errors.problemOf(status)),
-                    Optional.ofNullable(trailers.get(IndexedCall.INDEX)).orElse(""),
-                    trailers.containsKey(IndexedCall.REPLAYED)));
-            answers.whenSent(() -> context.cancel(null));
-            caller.thread().execute(() -> listener.ifPresent(Listener::onComplete));
+            isClosed = true;
+            responder.end(new Completion(
+                    status.isOk() ? Optional.empty() : Optional.of(GrpcErrors.problemOf(status)),
+                    Optional.ofNullable(trailers.get(IndexedCall.INDEX_KEY)).orElse(""),
+                    trailers.containsKey(IndexedCall.REPLAYED_KEY)));
+            responder.whenSent(() -> context.cancel(null));
+            caller.executor().execute(() -> listener.ifPresent(Listener::onComplete));
         }
 
         @Override
         public boolean isReady() {
-            return !isOver && answers.isReady();
+            return !isClosed && responder.isReady();
         }
 
         @Override

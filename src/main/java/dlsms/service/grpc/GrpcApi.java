@@ -2,7 +2,7 @@ package dlsms.service.grpc;
 
 import dlsms.net.gate.Gate;
 import dlsms.service.CallGuard;
-import dlsms.service.CallTimes;
+import dlsms.service.CallTimeouts;
 import dlsms.service.Gateway;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
@@ -26,7 +26,7 @@ public final class GrpcApi implements AutoCloseable {
      * The rules of all methods. The rules for gRPC's standard services are listed here, because their .proto files have
      * none.
      */
-    static final MethodRules METHODS = MethodRules.with(Map.of(
+    static final MethodRules METHOD_RULES = MethodRules.withExtraRules(Map.of(
             "grpc.health.v1.Health/Check", openToAnybody(MethodRule.Time.USUAL),
             "grpc.health.v1.Health/List", openToAnybody(MethodRule.Time.USUAL),
             "grpc.health.v1.Health/Watch", openToAnybody(MethodRule.Time.ENDLESS),
@@ -34,10 +34,10 @@ public final class GrpcApi implements AutoCloseable {
 
     private final CallGuard callGuard;
     private final Gate gate;
-    private final StreamWatch streams;
-    private final ReadableRequests requests = new ReadableRequests();
+    private final StreamLimiter streamLimiter;
+    private final MalformedRequestInterceptor malformedRequests = new MalformedRequestInterceptor();
     private final List<ServerServiceDefinition> publicServices = new ArrayList<>();
-    private final List<ServerServiceDefinition> direct;
+    private final List<ServerServiceDefinition> directServices;
     private final ServerServiceDefinition probe;
     private final HealthReporter health;
 
@@ -50,29 +50,30 @@ public final class GrpcApi implements AutoCloseable {
             CallGuard callGuard, Gateway gateway, Gate gate, List<BindableService> services, BindableService probe) {
         this.callGuard = callGuard;
         this.gate = gate;
-        streams = new StreamWatch(gate, METHODS);
-        var guard = new CallInterceptor(callGuard, gateway, METHODS);
-        var age = new StreamAgeLimiter(METHODS, CallTimes.STREAM_AGE_MAX, streams.timer());
-        direct = services.stream()
-                .map(service -> ServerInterceptors.interceptForward(service, guard, age))
+        streamLimiter = new StreamLimiter(gate, METHOD_RULES);
+        var guard = new CallInterceptor(callGuard, gateway, METHOD_RULES);
+        var ageLimiter = new StreamAgeLimiter(METHOD_RULES, CallTimeouts.STREAM_AGE_MAX, streamLimiter.timer());
+        directServices = services.stream()
+                .map(service -> ServerInterceptors.interceptForward(service, guard, ageLimiter))
                 .toList();
-        direct.forEach(service -> publicServices.add(requests.of(AnswerMarshaller.of(service))));
+        directServices.forEach(service -> publicServices.add(malformedRequests.wrap(ResponseMarshaller.wrap(service))));
         this.probe = ServerInterceptors.intercept(probe, guard);
-        publicServices.add(requests.of(this.probe));
+        publicServices.add(malformedRequests.wrap(this.probe));
         health = new HealthReporter(
                 gateway.readiness(),
                 gate.permits(),
                 publicServices.stream()
                         .map(service -> service.getServiceDescriptor().getName())
                         .toList());
-        for (BindableService endless : List.of(health.service(), ProtoReflectionServiceV1.newInstance())) {
-            publicServices.add(requests.of(ServerInterceptors.interceptForward(endless, guard, age)));
+        for (BindableService standardService : List.of(health.service(), ProtoReflectionServiceV1.newInstance())) {
+            publicServices.add(
+                    malformedRequests.wrap(ServerInterceptors.interceptForward(standardService, guard, ageLimiter)));
         }
     }
 
     /** Loads the method rules now, so that the first call doesn't have to wait for them. */
-    public static void prepare() {
-        METHODS.has("");
+    public static void warmUp() {
+        METHOD_RULES.has("");
     }
 
     private static MethodRule openToAnybody(MethodRule.Time time) {
@@ -86,10 +87,10 @@ public final class GrpcApi implements AutoCloseable {
     /**
      * Returns in-process access to the services, for another protocol such as HTTP.
      *
-     * @param watch intercepts every call
+     * @param interceptor intercepts every call
      */
-    public DirectCalls directCalls(ServerInterceptor watch) {
-        return new DirectCalls(direct, watch, callGuard, gate, streams.timer());
+    public DirectCalls directCalls(ServerInterceptor interceptor) {
+        return new DirectCalls(directServices, interceptor, callGuard, gate, streamLimiter.timer());
     }
 
     /** Returns the gate that counts the connections and streams of the public port. */
@@ -98,8 +99,8 @@ public final class GrpcApi implements AutoCloseable {
     }
 
     /** Returns the tracer factory that limits the duration and memory use of streams on the public port. */
-    public ServerStreamTracer.Factory streamWatch() {
-        return streams;
+    public ServerStreamTracer.Factory streamTracerFactory() {
+        return streamLimiter;
     }
 
     /** Returns the number of open calls and watches on the public port. */
@@ -114,12 +115,12 @@ public final class GrpcApi implements AutoCloseable {
 
     /** Returns the number of requests that could not be decoded. */
     public long unreadableRequests() {
-        return requests.unreadable();
+        return malformedRequests.malformedCount();
     }
 
     /** Returns whether the public port accepts calls. Returns false while a node-wide limit is reached. */
-    public boolean takesCalls() {
-        return health.takesCalls();
+    public boolean acceptsCalls() {
+        return health.acceptsCalls();
     }
 
     /** Returns the probe service for the peer port, with the same checks as on the public port. */
@@ -131,6 +132,6 @@ public final class GrpcApi implements AutoCloseable {
     @Override
     public void close() {
         health.close();
-        streams.close();
+        streamLimiter.close();
     }
 }

@@ -2,8 +2,8 @@ package dlsms.service.grpc;
 
 /**
  * The public port's per-request and per-connection limits. {@link dlsms.net.gate.Limit} defines the limits across
- * callers, and {@code CallTimes} defines the time limits. A caller that exceeds a limit gets RESOURCE_EXHAUSTED or is
- * not accepted.
+ * callers, and {@code CallTimeouts} defines the time limits. A caller that exceeds a limit gets RESOURCE_EXHAUSTED or
+ * is not accepted.
  */
 public final class GrpcLimits {
 

@@ -17,7 +17,7 @@ public final class Gzip implements Compressor {
 
     private Gzip() {}
 
-    /** Returns a compressor registry for servers that serialize responses with {@link AnswerMarshaller}. */
+    /** Returns a compressor registry for servers that serialize responses with {@link ResponseMarshaller}. */
     public static CompressorRegistry registry() {
         CompressorRegistry registry = CompressorRegistry.newEmptyInstance();
         registry.register(new Gzip());
@@ -60,8 +60,8 @@ public final class Gzip implements Compressor {
         }
 
         @Override
-        public void write(int one) throws IOException {
-            gzip().write(one);
+        public void write(int value) throws IOException {
+            gzip().write(value);
         }
 
         @Override

@@ -32,14 +32,14 @@ final class HealthReporter implements AutoCloseable {
     private static final int FULL_CHECKS_MAX = 10;
 
     private final HealthStatusManager manager = new HealthStatusManager();
-    private final ScheduledExecutorService thread =
+    private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("health").factory());
     private final Readiness readiness;
     private final Permits permits;
     private final List<String> services;
     private int fullChecks;
-    private ServingStatus reported = ServingStatus.UNKNOWN;
-    private volatile boolean takesCalls = true;
+    private ServingStatus reportedStatus = ServingStatus.UNKNOWN;
+    private volatile boolean acceptsCalls = true;
 
     /**
      * @param services the service names to report on; the empty name, which means the whole server, is always included
@@ -47,10 +47,10 @@ final class HealthReporter implements AutoCloseable {
     HealthReporter(Readiness readiness, Permits permits, List<String> services) {
         this.readiness = readiness;
         this.permits = permits;
-        readiness.watch(Readiness.Lack.CALLS, () -> !takesCalls);
+        readiness.addCondition(Readiness.NotReadyReason.CALLS, () -> !acceptsCalls);
         this.services = services;
         updateStatus();
-        thread.scheduleWithFixedDelay(
+        executor.scheduleWithFixedDelay(
                 this::updateStatus, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -61,32 +61,32 @@ final class HealthReporter implements AutoCloseable {
     /** Reports NOT_SERVING from now on. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
         manager.enterTerminalState();
     }
 
     /** Returns false if the node has been at a node-wide limit for at least a second. */
-    boolean takesCalls() {
-        return takesCalls;
+    boolean acceptsCalls() {
+        return acceptsCalls;
     }
 
     private void updateStatus() {
         checkPort();
-        ServingStatus status = readiness.lacks().isEmpty() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
-        if (status != reported) {
-            reported = status;
+        ServingStatus status = readiness.notReadyReason().isEmpty() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+        if (status != reportedStatus) {
+            reportedStatus = status;
             manager.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
             services.forEach(service -> manager.setStatus(service, status));
         }
     }
 
     private void checkPort() {
-        Optional<Limit> full = permits.fullFor();
+        Optional<Limit> full = permits.reachedGlobalLimit();
         fullChecks = full.isPresent() ? Math.min(fullChecks + 1, FULL_CHECKS_MAX) : 0;
-        boolean takes = fullChecks < FULL_CHECKS_MAX;
-        if (takes != takesCalls) {
-            takesCalls = takes;
-            if (takes) {
+        boolean accepts = fullChecks < FULL_CHECKS_MAX;
+        if (accepts != acceptsCalls) {
+            acceptsCalls = accepts;
+            if (accepts) {
                 LOG.info("event=public-port-open again calls={}", permits.calls());
             } else {
                 LOG.warn(

@@ -12,59 +12,59 @@ import java.util.function.Function;
  */
 public final class IdentityCache<K, V> {
 
-    private final int max;
-    private final Function<K, V> make;
-    private final Deque<Entry> latest = new ArrayDeque<>();
+    private final int capacity;
+    private final Function<K, V> loader;
+    private final Deque<Entry> entries = new ArrayDeque<>();
 
     /**
-     * @param max the maximum number of cached values
-     * @param make computes the value for a key
+     * @param capacity the maximum number of cached values
+     * @param loader computes the value for a key
      */
-    public IdentityCache(int max, Function<K, V> make) {
-        this.max = max;
-        this.make = make;
+    public IdentityCache(int capacity, Function<K, V> loader) {
+        this.capacity = capacity;
+        this.loader = loader;
     }
 
     private final class Entry {
 
-        private final WeakReference<K> of;
+        private final WeakReference<K> keyReference;
         private Optional<V> value = Optional.empty();
 
-        Entry(K of) {
-            this.of = new WeakReference<>(of);
+        Entry(K key) {
+            this.keyReference = new WeakReference<>(key);
         }
 
-        boolean isOf(K other) {
-            return of.refersTo(other);
+        boolean hasKey(K other) {
+            return keyReference.refersTo(other);
         }
 
         // Returns the value, computing it on the first call. Concurrent callers block until it is ready.
         synchronized V value(K key) {
-            V known = value.orElseGet(() -> make.apply(key));
+            V known = value.orElseGet(() -> loader.apply(key));
             value = Optional.of(known);
             return known;
         }
     }
 
     /** Returns the value of a key. Waits if another thread is computing it. */
-    public V of(K key) {
-        return made(key).value(key);
+    public V get(K key) {
+        return entryFor(key).value(key);
     }
 
-    private synchronized Entry made(K key) {
-        for (Entry each : latest) {
-            if (each.isOf(key)) {
-                latest.remove(each);
-                latest.addFirst(each);
+    private synchronized Entry entryFor(K key) {
+        for (Entry each : entries) {
+            if (each.hasKey(key)) {
+                entries.remove(each);
+                entries.addFirst(each);
                 return each;
             }
         }
-        latest.removeIf(each -> each.isOf(null));
-        if (latest.size() == max) {
-            latest.removeLast();
+        entries.removeIf(each -> each.hasKey(null));
+        if (entries.size() == capacity) {
+            entries.removeLast();
         }
-        var made = new Entry(key);
-        latest.addFirst(made);
-        return made;
+        var entry = new Entry(key);
+        entries.addFirst(entry);
+        return entry;
     }
 }

@@ -18,14 +18,15 @@ import java.util.function.Consumer;
  */
 final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
 
-    static final Metadata.Key<String> INDEX = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> INDEX_KEY = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
 
     /** The trailer that marks a replayed response to a duplicate request. */
-    static final Metadata.Key<String> REPLAYED = Metadata.Key.of("x-dlsms-replayed", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> REPLAYED_KEY =
+            Metadata.Key.of("x-dlsms-replayed", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Gateway gateway;
     private final Consumer<Problem> onError;
-    private volatile Optional<CallContext> incoming = Optional.empty();
+    private volatile Optional<CallContext> context = Optional.empty();
 
     IndexedCall(ServerCall<Q, R> call, Gateway gateway, Consumer<Problem> onError) {
         super(call);
@@ -33,45 +34,45 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
         this.gateway = gateway;
     }
 
-    void isFor(CallContext call) {
-        incoming = Optional.of(call);
+    void attach(CallContext call) {
+        context = Optional.of(call);
     }
 
     @Override
     @SuppressWarnings("unchecked") // a message's builder builds the same type
     public void sendMessage(R message) {
-        super.sendMessage(isReplayed() && message instanceof Message answer ? (R) marked(answer) : message);
+        super.sendMessage(isReplayed() && message instanceof Message response ? (R) markReplayed(response) : message);
     }
 
     /**
      * Sets the {@code replayed} field in the response and its nested messages, because not all clients read trailers.
      */
-    private static Message marked(Message answer) {
-        Message.Builder marked = answer.toBuilder();
-        answer.getAllFields().forEach((field, value) -> {
+    private static Message markReplayed(Message response) {
+        Message.Builder marked = response.toBuilder();
+        response.getAllFields().forEach((field, value) -> {
             if (value instanceof Message part) {
-                marked.setField(field, marked(part));
+                marked.setField(field, markReplayed(part));
             } else if (value instanceof List<?> parts && !field.isMapField()) {
                 marked.setField(
                         field,
                         parts.stream()
-                                .map(each -> each instanceof Message part ? marked(part) : each)
+                                .map(each -> each instanceof Message part ? markReplayed(part) : each)
                                 .toList());
             }
         });
-        Optional.ofNullable(answer.getDescriptorForType().findFieldByName("replayed"))
+        Optional.ofNullable(response.getDescriptorForType().findFieldByName("replayed"))
                 .ifPresent(field -> marked.setField(field, true));
         return marked.build();
     }
 
     @Override
     public void close(Status status, Metadata trailers) {
-        trailers.put(INDEX, Long.toString(basis().map(Result.Basis::index).orElseGet(gateway::appliedIndex)));
+        trailers.put(INDEX_KEY, Long.toString(basis().map(Result.Basis::index).orElseGet(gateway::appliedIndex)));
         if (isReplayed()) {
-            trailers.put(REPLAYED, "true");
+            trailers.put(REPLAYED_KEY, "true");
         }
         if (!status.isOk()) {
-            onError.accept(Errors.problemOf(status));
+            onError.accept(GrpcErrors.problemOf(status));
         }
         super.close(status, trailers);
     }
@@ -81,6 +82,6 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
     }
 
     private Optional<Result.Basis> basis() {
-        return incoming.map(CallContext::basis).filter(known -> known.index() > 0);
+        return context.map(CallContext::basis).filter(known -> known.index() > 0);
     }
 }

@@ -20,16 +20,16 @@ public record Page(String after, int size) {
     /**
      * Parses the paging fields of a request.
      *
-     * @param size the requested page size, or 0 for the default size {@code usual}
+     * @param size the requested page size, or 0 for the default size {@code defaultSize}
      */
-    public static Result<Page> of(int size, String token, int usual, int max) {
+    public static Result<Page> of(int size, String token, int defaultSize, int sizeMax) {
         if (size < 0) {
             return Result.failed(
-                    Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "page_size", "page_size must not be negative"));
+                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "page_size", "page_size must not be negative"));
         }
         try {
             String after = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
-            return Result.ok(new Page(after, size == 0 ? usual : Math.min(size, max)));
+            return Result.ok(new Page(after, size == 0 ? defaultSize : Math.min(size, sizeMax)));
         } catch (IllegalArgumentException e) {
             return badToken();
         }
@@ -37,7 +37,9 @@ public record Page(String after, int size) {
 
     public static <T> Result<T> badToken() {
         return Result.failed(Failure.Invalid.of(
-                Failure.Flaw.BAD_VALUE, "page_token", "page_token is not the next_page_token of another page"));
+                Failure.InvalidReason.BAD_VALUE,
+                "page_token",
+                "page_token is not the next_page_token of another page"));
     }
 
     /** Returns the number after which the page starts, or 0 for the first page. */
@@ -59,21 +61,21 @@ public record Page(String after, int size) {
     }
 
     /** Returns this page's elements, given the elements that follow {@link #after}. */
-    public <T> List<T> of(List<T> rest) {
-        return rest.size() > size ? rest.subList(0, size) : rest;
+    public <T> List<T> of(List<T> remaining) {
+        return remaining.size() > size ? remaining.subList(0, size) : remaining;
     }
 
     /**
      * Returns the token of the next page, or an empty string if this is the last page.
      *
-     * @param name returns the key by which the next page finds an element
+     * @param keyOf returns the key by which the next page finds an element
      */
-    public <T> String next(List<T> rest, Function<T, ?> name) {
-        return rest.size() > size
+    public <T> String nextToken(List<T> remaining, Function<T, ?> keyOf) {
+        return remaining.size() > size
                 ? Base64.getUrlEncoder()
                         .withoutPadding()
                         .encodeToString(
-                                name.apply(rest.get(size - 1)).toString().getBytes(StandardCharsets.UTF_8))
+                                keyOf.apply(remaining.get(size - 1)).toString().getBytes(StandardCharsets.UTF_8))
                 : "";
     }
 }

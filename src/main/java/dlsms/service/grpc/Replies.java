@@ -21,16 +21,16 @@ public final class Replies {
      * The maximum size of a list that is converted on the I/O thread. Converting such a list takes a fraction of a
      * millisecond.
      */
-    private static final int ON_IO_MAX = 200;
+    private static final int INLINE_ELEMENTS_MAX = 200;
 
     private Replies() {}
 
     /** Runs a use case and sends its result. Sends nothing if the caller has disconnected. */
     public static <T, R> void send(
-            StreamObserver<R> to,
+            StreamObserver<R> observer,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            Function<? super T, ? extends R> message) {
-        run(to, useCase, (incoming, result) -> answer(to, incoming, result, message));
+            Function<? super T, ? extends R> toMessage) {
+        run(observer, useCase, (context, result) -> respond(observer, context, result, toMessage));
     }
 
     /**
@@ -38,10 +38,10 @@ public final class Replies {
      * block the I/O thread, and is compressed if the caller supports that.
      */
     public static <T, R> void sendList(
-            StreamObserver<R> to,
+            StreamObserver<R> observer,
             Function<CallContext, CompletableFuture<Result<List<T>>>> useCase,
-            Function<? super List<T>, ? extends R> message) {
-        sendSized(to, useCase, List::size, message);
+            Function<? super List<T>, ? extends R> toMessage) {
+        sendSized(observer, useCase, List::size, toMessage);
     }
 
     /**
@@ -50,16 +50,16 @@ public final class Replies {
      * @param size returns the number of elements in the list
      */
     public static <T, R> void sendSized(
-            StreamObserver<R> to,
+            StreamObserver<R> observer,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
             ToIntFunction<T> size,
-            Function<? super T, ? extends R> message) {
-        run(to, useCase, (incoming, result) -> {
-            if (result instanceof Result.Ok<T>(T value, var ignored) && size.applyAsInt(value) > ON_IO_MAX) {
-                ((ServerCallStreamObserver<R>) to).setCompression(Gzip.NAME);
-                Thread.startVirtualThread(() -> answer(to, incoming, result, message));
+            Function<? super T, ? extends R> toMessage) {
+        run(observer, useCase, (context, result) -> {
+            if (result instanceof Result.Ok<T>(T value, var ignored) && size.applyAsInt(value) > INLINE_ELEMENTS_MAX) {
+                ((ServerCallStreamObserver<R>) observer).setCompression(Gzip.NAME);
+                Thread.startVirtualThread(() -> respond(observer, context, result, toMessage));
             } else {
-                answer(to, incoming, result, message);
+                respond(observer, context, result, toMessage);
             }
         });
     }
@@ -68,61 +68,65 @@ public final class Replies {
      * Runs a use case that starts a stream, and sends an error if it fails. The use case sends the stream's messages
      * itself. The observer's cancel handler must already be set.
      */
-    public static <T> void begin(StreamObserver<?> to, Function<CallContext, CompletableFuture<Result<T>>> useCase) {
-        follow(to, useCase, (incoming, result) -> {
+    public static <T> void startStream(
+            StreamObserver<?> observer, Function<CallContext, CompletableFuture<Result<T>>> useCase) {
+        execute(observer, useCase, (context, result) -> {
             if (result instanceof Result.Failed<T>(var failure, var ignored)) {
-                to.onError(Errors.of(failure));
+                observer.onError(GrpcErrors.of(failure));
             }
         });
     }
 
     private static <T, R> void run(
-            StreamObserver<R> to,
+            StreamObserver<R> observer,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            BiConsumer<CallContext, Result<T>> answer) {
+            BiConsumer<CallContext, Result<T>> onResult) {
         // Without a cancel handler, answering a cancelled call throws.
-        ((ServerCallStreamObserver<R>) to).setOnCancelHandler(() -> {});
-        follow(to, useCase, answer);
+        ((ServerCallStreamObserver<R>) observer).setOnCancelHandler(() -> {});
+        execute(observer, useCase, onResult);
     }
 
-    private static <T> void follow(
-            StreamObserver<?> to,
+    private static <T> void execute(
+            StreamObserver<?> observer,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            BiConsumer<CallContext, Result<T>> answer) {
-        CallContext incoming = CallContext.current();
+            BiConsumer<CallContext, Result<T>> onResult) {
+        CallContext context = CallContext.current();
         try {
-            useCase.apply(incoming).whenComplete((result, error) -> {
+            useCase.apply(context).whenComplete((result, error) -> {
                 if (error == null) {
-                    answer.accept(incoming, result);
+                    onResult.accept(context, result);
                 } else {
-                    fail(to, error);
+                    fail(observer, error);
                 }
             });
         } catch (RuntimeException e) {
-            fail(to, e);
+            fail(observer, e);
         }
     }
 
-    private static <T, R> void answer(
-            StreamObserver<R> to, CallContext incoming, Result<T> result, Function<? super T, ? extends R> message) {
-        incoming.answersFrom(result.basis());
+    private static <T, R> void respond(
+            StreamObserver<R> observer,
+            CallContext context,
+            Result<T> result,
+            Function<? super T, ? extends R> toMessage) {
+        context.setBasis(result.basis());
         try {
             switch (result) {
                 case Result.Ok<T>(T value, var ignored) -> {
-                    to.onNext(message.apply(value));
-                    to.onCompleted();
+                    observer.onNext(toMessage.apply(value));
+                    observer.onCompleted();
                 }
-                case Result.Failed<T>(var failure, var ignored) -> to.onError(Errors.of(failure));
+                case Result.Failed<T>(var failure, var ignored) -> observer.onError(GrpcErrors.of(failure));
             }
         } catch (RuntimeException e) {
-            fail(to, e);
+            fail(observer, e);
         }
     }
 
-    private static void fail(StreamObserver<?> to, Throwable error) {
+    private static void fail(StreamObserver<?> observer, Throwable error) {
         LOG.error("event=call-failed", error);
         try {
-            to.onError(Errors.of(Problem.INTERNAL));
+            observer.onError(GrpcErrors.of(Problem.INTERNAL));
         } catch (RuntimeException e) {
             LOG.warn("event=call-not-answered", e);
         }

@@ -31,12 +31,12 @@ final class StreamAgeLimiter implements ServerInterceptor {
     private static final double JITTER_MAX = 0.1;
 
     private final MethodRules methods;
-    private final Duration max;
+    private final Duration ageMax;
     private final ScheduledExecutorService timer;
 
-    StreamAgeLimiter(MethodRules methods, Duration max, ScheduledExecutorService timer) {
+    StreamAgeLimiter(MethodRules methods, Duration ageMax, ScheduledExecutorService timer) {
         this.methods = methods;
-        this.max = max;
+        this.ageMax = ageMax;
         this.timer = timer;
     }
 
@@ -46,40 +46,42 @@ final class StreamAgeLimiter implements ServerInterceptor {
         if (methods.of(call.getMethodDescriptor().getFullMethodName()).time() != MethodRule.Time.ENDLESS) {
             return next.startCall(call, headers);
         }
-        var aging = new Aging<>(call, Optional.ofNullable(CallContext.current()));
-        var listener = next.startCall(aging, headers);
-        long nanos = (long)
-                (max.toNanos() * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble()));
-        return new Ending<>(
-                listener, aging, timer.schedule(() -> aging.end(Problem.STREAM_TOO_OLD), nanos, TimeUnit.NANOSECONDS));
+        var expiringCall = new ExpiringCall<>(call, Optional.ofNullable(CallContext.current()));
+        var listener = next.startCall(expiringCall, headers);
+        long nanos = (long) (ageMax.toNanos()
+                * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble()));
+        return new ExpiryListener<>(
+                listener,
+                expiringCall,
+                timer.schedule(() -> expiringCall.expire(Problem.STREAM_TOO_OLD), nanos, TimeUnit.NANOSECONDS));
     }
 
     /** Synchronizes the service's responses with the stream's expiry, because they come from different threads. */
-    private static final class Aging<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private static final class ExpiringCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
         private final Optional<CallContext> caller;
-        private boolean isOld;
+        private boolean isExpired;
         private boolean isClosed;
 
-        Aging(ServerCall<Q, R> call, Optional<CallContext> caller) {
+        ExpiringCall(ServerCall<Q, R> call, Optional<CallContext> caller) {
             super(call);
             this.caller = caller;
         }
 
-        synchronized void end(Problem why) {
-            if (!isClosed && !isOld) {
-                isOld = true;
-                super.close(Errors.statusOf(why), Errors.trailersOf(why));
+        synchronized void expire(Problem problem) {
+            if (!isClosed && !isExpired) {
+                isExpired = true;
+                super.close(GrpcErrors.statusOf(problem), GrpcErrors.trailersOf(problem));
             }
         }
 
-        synchronized boolean isOld() {
-            return isOld;
+        synchronized boolean isExpired() {
+            return isExpired;
         }
 
         @Override
         public synchronized void sendHeaders(Metadata headers) {
-            if (!isOld) {
+            if (!isExpired) {
                 super.sendHeaders(headers);
             }
         }
@@ -87,16 +89,16 @@ final class StreamAgeLimiter implements ServerInterceptor {
         @Override
         public synchronized void sendMessage(R message) {
             if (caller.filter(CallContext::isRevoked).isPresent()) {
-                end(Problem.of(new Failure.Unauthenticated(Failure.Credentials.TOKEN_EXPIRED)));
+                expire(Problem.of(new Failure.Unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED)));
             }
-            if (!isOld) {
+            if (!isExpired) {
                 super.sendMessage(message);
             }
         }
 
         @Override
         public synchronized void close(Status status, Metadata trailers) {
-            if (!isOld) {
+            if (!isExpired) {
                 isClosed = true;
                 super.close(status, trailers);
             }
@@ -104,41 +106,41 @@ final class StreamAgeLimiter implements ServerInterceptor {
     }
 
     /** Reports the stream's expiry to the service as a cancellation, so that the service releases the stream. */
-    private static final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {
+    private static final class ExpiryListener<Q> extends SimpleForwardingServerCallListener<Q> {
 
-        private final Aging<Q, ?> aging;
-        private final Future<?> end;
+        private final ExpiringCall<Q, ?> expiringCall;
+        private final Future<?> expiryTask;
 
-        Ending(ServerCall.Listener<Q> listener, Aging<Q, ?> aging, Future<?> end) {
+        ExpiryListener(ServerCall.Listener<Q> listener, ExpiringCall<Q, ?> expiringCall, Future<?> expiryTask) {
             super(listener);
-            this.aging = aging;
-            this.end = end;
+            this.expiringCall = expiringCall;
+            this.expiryTask = expiryTask;
         }
 
         @Override
         public void onMessage(Q message) {
-            if (!aging.isOld()) {
+            if (!expiringCall.isExpired()) {
                 super.onMessage(message);
             }
         }
 
         @Override
         public void onHalfClose() {
-            if (!aging.isOld()) {
+            if (!expiringCall.isExpired()) {
                 super.onHalfClose();
             }
         }
 
         @Override
         public void onCancel() {
-            end.cancel(false);
+            expiryTask.cancel(false);
             super.onCancel();
         }
 
         @Override
         public void onComplete() {
-            end.cancel(false);
-            if (aging.isOld()) {
+            expiryTask.cancel(false);
+            if (expiringCall.isExpired()) {
                 super.onCancel();
             } else {
                 super.onComplete();

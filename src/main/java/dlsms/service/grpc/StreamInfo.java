@@ -9,16 +9,16 @@ import java.util.Optional;
  *
  * @param hasInvalidTimeout whether the caller sent an invalid {@code grpc-timeout}
  */
-record StreamInfo(Gate.Arrival arrival, boolean hasInvalidTimeout) {
+record StreamInfo(Gate.Admission admission, boolean hasInvalidTimeout) {
 
     static final Context.Key<StreamInfo> KEY = Context.key("dlsms-coming");
 
-    /** Returns the information about the current call, or empty if the port has no {@link StreamWatch}. */
+    /** Returns the information about the current call, or empty if the port has no {@link StreamLimiter}. */
     static Optional<StreamInfo> current() {
-        return in(Context.current());
+        return from(Context.current());
     }
 
-    static Optional<StreamInfo> in(Context context) {
+    static Optional<StreamInfo> from(Context context) {
         return Optional.ofNullable(KEY.get(context));
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.service.methods;
 
-import dlsms.core.seat.value.Permission;
-import dlsms.core.seat.value.Rights;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.Rights;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ public record MethodRule(Effect effect, Callers callers, Optional<Permission> pe
     }
 
     /** Returns the part of a caller's rights that applies to this method: all of them or none. */
-    public Rights applicable(Rights rights) {
+    public Rights applicableRights(Rights rights) {
         return rights.has(permission.orElse(Permission.FULL)) ? rights : Rights.NONE;
     }
 

@@ -2,7 +2,7 @@ package dlsms.service.methods;
 
 import com.google.protobuf.DescriptorProtos.MethodOptions;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import dlsms.core.seat.value.Permission;
+import dlsms.core.model.value.Permission;
 import dlsms.wire.library.Library;
 import dlsms.wire.v1.MethodRuleProto;
 import java.util.Map;
@@ -23,14 +23,14 @@ public final class MethodRules {
             Optional.of(Permission.FULL),
             MethodRule.Time.USUAL);
 
-    private final Map<String, MethodRule> others;
+    private final Map<String, MethodRule> extraRules;
 
-    private MethodRules(Map<String, MethodRule> others) {
-        this.others = Map.copyOf(others);
+    private MethodRules(Map<String, MethodRule> extraRules) {
+        this.extraRules = Map.copyOf(extraRules);
     }
 
     /** Lazily loads the rules from the options in proto/. */
-    private static final class Described {
+    private static final class ProtoRules {
 
         static final Map<String, MethodRule> RULES = PublicApi.files()
                 .flatMap(file -> file.getServices().stream())
@@ -40,9 +40,9 @@ public final class MethodRules {
                         MethodRules::name, method -> ruleOf(method).orElseThrow()));
     }
 
-    /** @param others the rules of methods that are not defined in proto/ */
-    public static MethodRules with(Map<String, MethodRule> others) {
-        return new MethodRules(others);
+    /** @param extraRules the rules of methods that are not defined in proto/ */
+    public static MethodRules withExtraRules(Map<String, MethodRule> extraRules) {
+        return new MethodRules(extraRules);
     }
 
     /** Returns the method's rule, or the strictest rule if it has none. */
@@ -56,7 +56,7 @@ public final class MethodRules {
     }
 
     private Optional<MethodRule> find(String method) {
-        return Optional.ofNullable(others.get(method)).or(() -> Optional.ofNullable(Described.RULES.get(method)));
+        return Optional.ofNullable(extraRules.get(method)).or(() -> Optional.ofNullable(ProtoRules.RULES.get(method)));
     }
 
     private static String name(MethodDescriptor method) {

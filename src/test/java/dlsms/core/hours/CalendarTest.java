@@ -49,9 +49,9 @@ class CalendarTest {
 
     @Test
     void calendarWithoutHoursIsAlwaysOpen() {
-        assertThat(Calendar.ALWAYS.openUntil(at("2026-03-02T03:00:00Z"), at("2030-03-02T03:00:00Z")))
+        assertThat(Calendar.ALWAYS_OPEN.openUntil(at("2026-03-02T03:00:00Z"), at("2030-03-02T03:00:00Z")))
                 .isEqualTo(at("2030-03-02T03:00:00Z"));
-        assertThat(Calendar.ALWAYS.nextOpening(at("2026-03-02T03:00:00Z"))).isEmpty();
+        assertThat(Calendar.ALWAYS_OPEN.nextOpening(at("2026-03-02T03:00:00Z"))).isEmpty();
     }
 
     @Test
@@ -72,7 +72,7 @@ class CalendarTest {
                 LocalDate.of(2026, 1, 1).datesUntil(LocalDate.of(2028, 1, 1)).toList());
         Collections.shuffle(days, new Random(1));
         for (LocalDate day : days) {
-            Instant noon = BERLIN.instant(day.atTime(12, 0));
+            Instant noon = BERLIN.toInstant(day.atTime(12, 0));
             assertThat(calendar.day(noon)).isEqualTo(day);
             assertThat(calendar.isOpen(noon, noon.plusSeconds(60))).isEqualTo(day.getDayOfWeek() == DayOfWeek.FRIDAY);
         }
@@ -89,13 +89,13 @@ class CalendarTest {
     void specialDaysAndNarrowerScopesTakePrecedence() {
         Hours usual = week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)));
         LocalDate friday = LocalDate.parse("2026-12-25");
-        assertThat(new Calendar(BERLIN, List.of(usual, special("2026-12-25"))).open(friday))
+        assertThat(new Calendar(BERLIN, List.of(usual, special("2026-12-25"))).openSpans(friday))
                 .isEmpty();
         assertThat(new Calendar(BERLIN, List.of(special("2026-12-25", LATE), usual, special("2026-12-25")))
-                        .open(friday))
+                        .openSpans(friday))
                 .containsExactly(LATE);
-        assertThat(new Calendar(BERLIN, List.of(usual)).open(friday)).containsExactly(DAYTIME);
-        assertThat(new Calendar(BERLIN, List.of(usual)).open(friday.plusDays(1)))
+        assertThat(new Calendar(BERLIN, List.of(usual)).openSpans(friday)).containsExactly(DAYTIME);
+        assertThat(new Calendar(BERLIN, List.of(usual)).openSpans(friday.plusDays(1)))
                 .isEmpty();
     }
 
@@ -104,21 +104,21 @@ class CalendarTest {
         var calendar = new Calendar(BERLIN, List.of());
         LocalDate spring = LocalDate.parse("2026-03-29");
         LocalDate autumn = LocalDate.parse("2026-10-25");
-        assertThat(Duration.between(calendar.begin(spring), calendar.begin(spring.plusDays(1))))
+        assertThat(Duration.between(calendar.startOfDay(spring), calendar.startOfDay(spring.plusDays(1))))
                 .isEqualTo(Duration.ofHours(23));
-        assertThat(Duration.between(calendar.begin(autumn), calendar.begin(autumn.plusDays(1))))
+        assertThat(Duration.between(calendar.startOfDay(autumn), calendar.startOfDay(autumn.plusDays(1))))
                 .isEqualTo(Duration.ofHours(25));
-        assertThat(calendar.onTheWall(calendar.begin(autumn), calendar.begin(autumn.plusDays(1))))
+        assertThat(calendar.wallClockDuration(calendar.startOfDay(autumn), calendar.startOfDay(autumn.plusDays(1))))
                 .isEqualTo(Duration.ofHours(24));
     }
 
     @Test
     void ambiguousLocalTimeUsesTheEarlierInstantAndSkippedTimeMovesForward() {
-        assertThat(BERLIN.instant(LocalDateTime.parse("2026-10-25T02:30"))).isEqualTo(at("2026-10-25T00:30:00Z"));
-        assertThat(BERLIN.instant(LocalDateTime.parse("2026-10-25T03:00"))).isEqualTo(at("2026-10-25T02:00:00Z"));
-        assertThat(BERLIN.instant(LocalDateTime.parse("2026-03-29T02:30"))).isEqualTo(at("2026-03-29T01:30:00Z"));
-        assertThat(BERLIN.instant(LocalDateTime.parse("2026-03-29T03:00"))).isEqualTo(at("2026-03-29T01:00:00Z"));
-        assertThat(BERLIN.local(at("2026-03-29T01:00:00Z"))).isEqualTo(LocalDateTime.parse("2026-03-29T03:00"));
+        assertThat(BERLIN.toInstant(LocalDateTime.parse("2026-10-25T02:30"))).isEqualTo(at("2026-10-25T00:30:00Z"));
+        assertThat(BERLIN.toInstant(LocalDateTime.parse("2026-10-25T03:00"))).isEqualTo(at("2026-10-25T02:00:00Z"));
+        assertThat(BERLIN.toInstant(LocalDateTime.parse("2026-03-29T02:30"))).isEqualTo(at("2026-03-29T01:30:00Z"));
+        assertThat(BERLIN.toInstant(LocalDateTime.parse("2026-03-29T03:00"))).isEqualTo(at("2026-03-29T01:00:00Z"));
+        assertThat(BERLIN.toLocal(at("2026-03-29T01:00:00Z"))).isEqualTo(LocalDateTime.parse("2026-03-29T03:00"));
     }
 
     @Test
@@ -127,17 +127,19 @@ class CalendarTest {
         var calendar = new Calendar(
                 BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(noon), DayOfWeek.SATURDAY, List.of(DAYTIME)))));
         Instant friday = at("2026-03-27T11:30:00Z");
-        assertThat(calendar.openFor(Duration.ofMinutes(30), friday)).contains(friday);
-        assertThat(calendar.openFor(Duration.ofHours(2), friday)).contains(at("2026-03-28T07:00:00Z"));
-        assertThat(calendar.openFor(Duration.ofHours(15), friday)).as("never").isEmpty();
+        assertThat(calendar.nextOpenFor(Duration.ofMinutes(30), friday)).contains(friday);
+        assertThat(calendar.nextOpenFor(Duration.ofHours(2), friday)).contains(at("2026-03-28T07:00:00Z"));
+        assertThat(calendar.nextOpenFor(Duration.ofHours(15), friday))
+                .as("never")
+                .isEmpty();
     }
 
     @Test
     void timesOfDayAreParsedAndFormatted() {
-        assertThat(ClockTime.minutes("8:05")).hasValue(485);
-        assertThat(ClockTime.minutes(" 24:00")).hasValue(1_440);
+        assertThat(ClockTime.parseMinutes("8:05")).hasValue(485);
+        assertThat(ClockTime.parseMinutes(" 24:00")).hasValue(1_440);
         for (String wrong : List.of("", "8", "24:01", "12:60", "-1:00", "08:00:00")) {
-            assertThat(ClockTime.minutes(wrong)).as(wrong).isEmpty();
+            assertThat(ClockTime.parseMinutes(wrong)).as(wrong).isEmpty();
         }
         assertThat(OpenSpan.of(8 * 60, 24 * 60)).hasToString("08:00-24:00");
         assertThat(LATE).hasToString("20:00-02:00");

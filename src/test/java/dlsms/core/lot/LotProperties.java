@@ -84,7 +84,7 @@ class LotProperties {
                 .map(ticket ->
                         new Claim(ticket, free.isEmpty() || dice.nextBoolean() ? Placement.NONE : free.removeLast()))
                 .toList();
-        assertThat(Placement.fill(claims, free)).containsExactly(naive(claims, new TreeSet<>(free)));
+        assertThat(Placement.assign(claims, free)).containsExactly(naive(claims, new TreeSet<>(free)));
     }
 
     private static int[] naive(List<Claim> claims, TreeSet<Integer> free) {
@@ -118,7 +118,7 @@ class LotProperties {
         List<Ticket> tickets = tickets(dice, dice.nextInt(20), places.size()).stream()
                 .filter(ticket -> !ticket.anyOther())
                 .toList();
-        int[] first = Placement.fill(withoutPlaces(tickets), places);
+        int[] first = Placement.assign(withoutPlaces(tickets), places);
         List<Claim> staying = new ArrayList<>();
         for (int at = 0; at < first.length; at++) {
             if (dice.nextInt(3) > 0) {
@@ -127,8 +127,8 @@ class LotProperties {
         }
         var free = new ArrayList<>(places);
         free.removeAll(staying.stream().map(Claim::place).toList());
-        assertThat(Placement.fill(staying, free))
-                .containsExactly(Placement.fill(
+        assertThat(Placement.assign(staying, free))
+                .containsExactly(Placement.assign(
                         withoutPlaces(staying.stream().map(Claim::ticket).toList()), places));
     }
 

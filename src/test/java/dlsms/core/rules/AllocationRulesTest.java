@@ -1,39 +1,39 @@
 package dlsms.core.rules;
 
-import static dlsms.core.rules.Term.DANA;
-import static dlsms.core.rules.Term.DAY;
-import static dlsms.core.rules.Term.ELI;
-import static dlsms.core.rules.Term.SEAT_PLACE;
-import static dlsms.core.rules.Term.said;
+import static dlsms.core.rules.LendingFixture.DANA;
+import static dlsms.core.rules.LendingFixture.DAY;
+import static dlsms.core.rules.LendingFixture.ELI;
+import static dlsms.core.rules.LendingFixture.SEAT_PLACE;
+import static dlsms.core.rules.LendingFixture.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.AllocationTerms;
-import dlsms.core.seat.DrawProgress;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.AllocationCommand.Accept;
-import dlsms.core.seat.command.AllocationCommand.Announce;
-import dlsms.core.seat.command.AllocationCommand.Apply;
-import dlsms.core.seat.command.AllocationCommand.CancelAllocation;
-import dlsms.core.seat.command.AllocationCommand.EnterNumber;
-import dlsms.core.seat.command.AllocationCommand.RemoveTicket;
-import dlsms.core.seat.command.AllocationCommand.TakeOut;
-import dlsms.core.seat.command.AllocationCommand.Withdraw;
-import dlsms.core.seat.command.LoanCommand.EndLoan;
-import dlsms.core.seat.command.LoanCommand.ExtendLoan;
-import dlsms.core.seat.command.LoanCommand.SetOutOfOrder;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.DrawProgress;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.AllocationCommand.Accept;
+import dlsms.core.model.command.AllocationCommand.Announce;
+import dlsms.core.model.command.AllocationCommand.Apply;
+import dlsms.core.model.command.AllocationCommand.CancelAllocation;
+import dlsms.core.model.command.AllocationCommand.EnterNumber;
+import dlsms.core.model.command.AllocationCommand.RemoveTicket;
+import dlsms.core.model.command.AllocationCommand.TakeOut;
+import dlsms.core.model.command.AllocationCommand.Withdraw;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand.EndLoan;
+import dlsms.core.model.command.LoanCommand.ExtendLoan;
+import dlsms.core.model.command.LoanCommand.SetOutOfOrder;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
 import java.time.Duration;
 import java.util.List;
@@ -47,11 +47,11 @@ class AllocationRulesTest {
 
     private static final String NUMBER = "ab".repeat(32);
 
-    private final Term term = new Term();
+    private final LendingFixture term = new LendingFixture();
     private final Library library = term.library;
 
     private String enters(Actor staff, String number, boolean substitute) {
-        return said(library.does(staff, new EnterNumber(1, number, substitute)));
+        return resultOf(library.does(staff, new EnterNumber(1, number, substitute)));
     }
 
     /** Applicants receive the hash of the list by email, so the format of the list must never change. */
@@ -62,7 +62,7 @@ class AllocationRulesTest {
         term.apply(1, 2);
         term.apply(1, SEAT_PLACE, 2);
         term.setGroup(2, "phd");
-        term.later(DAY);
+        term.advance(DAY);
         String list = """
                 allocation 1 Summer
                 branch Main
@@ -82,22 +82,22 @@ class AllocationRulesTest {
                 ticket T2 3 any
                 """;
         assertThat(term.allocation().draw().freeze().orElseThrow().sha256()).isEqualTo(Sha256.hex(list));
-        assertThat(said(term.apply(3, 2))).isEqualTo("APPLICATIONS_CLOSED");
-        assertThat(said(term.apply(1, 2))).isEqualTo("APPLICATIONS_CLOSED");
+        assertThat(resultOf(term.apply(3, 2))).isEqualTo("APPLICATIONS_CLOSED");
+        assertThat(resultOf(term.apply(1, 2))).isEqualTo("APPLICATIONS_CLOSED");
     }
 
     @Test
     void onlyEligibleUsersCanApply() {
         var applicants = new AllocationTerms.Applicants(List.of("PhD"), false, new TreeMap<>());
         library.does(new Announce(term.terms(List.of(1), applicants), false));
-        assertThat(said(term.apply(1, 1))).isEqualTo("ACCOUNT_NOT_CONFIRMED");
-        library.does(new SeatCommand.LinkPerson(
+        assertThat(resultOf(term.apply(1, 1))).isEqualTo("ACCOUNT_NOT_CONFIRMED");
+        library.does(new LibraryCommand.LinkPerson(
                 new ExternalIdentity("university", "ann"), "S1", "Ann", UserChange.NONE, "hash"));
-        assertThat(said(term.apply(1, 1))).isEqualTo("ALLOCATION_FOR_GROUPS");
+        assertThat(resultOf(term.apply(1, 1))).isEqualTo("ALLOCATION_FOR_GROUPS");
         term.setGroup(1, "PhD");
-        assertThat(said(term.apply(1, 2))).isEqualTo("NOT_IN_ALLOCATION");
-        assertThat(said(term.apply(1, 1))).isEqualTo("done");
-        assertThat(said(term.by(1, new EnterNumber(1, NUMBER, false)))).isEqualTo("NOT_ALLOWED");
+        assertThat(resultOf(term.apply(1, 2))).isEqualTo("NOT_IN_ALLOCATION");
+        assertThat(resultOf(term.apply(1, 1))).isEqualTo("done");
+        assertThat(resultOf(term.by(1, new EnterNumber(1, NUMBER, false)))).isEqualTo("NOT_ALLOWED");
     }
 
     @Test
@@ -112,16 +112,16 @@ class AllocationRulesTest {
     @Test
     void drawRequiresTwoStaffToEnterTheSamePublishedNumber() {
         term.announce(1);
-        term.later(DAY);
+        term.advance(DAY);
         assertThat(enters(DANA, NUMBER, false)).isEqualTo("NUMBER_TOO_EARLY");
-        term.later(DAY);
+        term.advance(DAY);
         assertThat(enters(DANA, "1 2 3 4 5", true)).isEqualTo("NUMBER_TOO_EARLY");
         assertThat(enters(DANA, "1 2 3 4 5", false)).isEqualTo("NUMBER_MALFORMED");
         assertThat(enters(Library.STAFF, NUMBER, false))
                 .as("a token without an account")
                 .isEqualTo("NOT_ALLOWED");
-        var program =
-                (Outcome.Registered) library.does(new SeatCommand.Register(OwnIds.PROGRAM + "x", "x", "", Role.STAFF));
+        var program = (Outcome.Registered)
+                library.does(new LibraryCommand.Register(MachineAccountIds.PROGRAM_PREFIX + "x", "x", "", Role.STAFF));
         assertThat(enters(Actor.of(program.user()), NUMBER, false)).isEqualTo("NOT_ALLOWED");
         enters(DANA, NUMBER, false);
         enters(DANA, NUMBER, false);
@@ -137,31 +137,31 @@ class AllocationRulesTest {
     void onlyTheSubstituteNumberIsAcceptedOnceItIsPublished() {
         term.announce(1);
         term.apply(1);
-        term.later(DAY.multipliedBy(3));
+        term.advance(DAY.multipliedBy(3));
         enters(DANA, NUMBER, false);
-        term.later(DAY);
+        term.advance(DAY);
         assertThat(enters(ELI, NUMBER, false)).isEqualTo("SUBSTITUTE_COUNTS");
         enters(ELI, "5 4 3 2 1", true);
         enters(DANA, "01,02,03,04,05", true);
         assertThat(term.allocation().draw().drawn().orElseThrow().number()).isEqualTo("1-2-3-4-5");
         assertThat(term.allocation().draw().mismatches()).isZero();
-        assertThat(term.line()).containsExactly("OFFERED 1");
+        assertThat(term.queue()).containsExactly("OFFERED 1");
     }
 
     @Test
     void erasedApplicantStaysInTheListAndGetsNoPlace() {
         term.announce(1);
         Stream.of(1, 2, 3).forEach(term::apply);
-        library.does(new SeatCommand.EraseUser(new UserId(1)));
-        term.later(DAY);
+        library.does(new LibraryCommand.EraseUser(new UserId(1)));
+        term.advance(DAY);
         DrawProgress.Freeze freeze = term.allocation().draw().freeze().orElseThrow();
-        library.does(new SeatCommand.EraseUser(new UserId(2)));
+        library.does(new LibraryCommand.EraseUser(new UserId(2)));
         library.later(DAY);
         library.does(new AccountCommand.ReviewAccounts(List.of(new UserId(1), new UserId(2))));
         assertThat(library.state.user(new UserId(2))).isEmpty();
         library.later(DAY.negated());
         term.draw();
-        assertThat(term.line()).containsExactly("ERASED", "ERASED", "OFFERED 1");
+        assertThat(term.queue()).containsExactly("ERASED", "ERASED", "OFFERED 1");
         assertThat(term.allocation().draw().freeze()).contains(freeze);
         assertThat(freeze.tickets()).isEqualTo(3);
     }
@@ -173,22 +173,24 @@ class AllocationRulesTest {
         library.later(DAY.multipliedBy(2));
         library.tick();
         assertThat(enters(DANA, NUMBER, false)).isEqualTo("SUBSTITUTE_COUNTS");
-        term.later(DAY.multipliedBy(2));
+        term.advance(DAY.multipliedBy(2));
         assertThat(enters(DANA, "1 2 3 4 5", true)).isEqualTo("done");
 
         term.announce(2);
         library.later(DAY.multipliedBy(4));
         library.tick();
-        assertThat(said(library.does(DANA, new EnterNumber(2, "1 2 3 4 5", true))))
+        assertThat(resultOf(library.does(DANA, new EnterNumber(2, "1 2 3 4 5", true))))
                 .isEqualTo("ALLOCATION_OVER");
     }
 
     @Test
     void staffCanAcceptAUsersOfferButCannotWaiveBetterPlaces() {
         drawFourForThree();
-        assertThat(said(library.does(new Accept(1, new UserId(2), 0, true)))).isEqualTo("NOT_ALLOWED");
-        assertThat(said(library.does(new Accept(1, new UserId(2), 0, false)))).isEqualTo("done");
-        assertThat(said(library.does(new ExtendLoan(1, Optional.empty())))).isEqualTo("EXTENSION_TOO_EARLY");
+        assertThat(resultOf(library.does(new Accept(1, new UserId(2), 0, true))))
+                .isEqualTo("NOT_ALLOWED");
+        assertThat(resultOf(library.does(new Accept(1, new UserId(2), 0, false))))
+                .isEqualTo("done");
+        assertThat(resultOf(library.does(new ExtendLoan(1, Optional.empty())))).isEqualTo("EXTENSION_TOO_EARLY");
     }
 
     @Test
@@ -197,13 +199,13 @@ class AllocationRulesTest {
         term.apply(1);
         term.draw();
         Reservation before = library.reserved(2, 1, Library.hours(100, 101));
-        term.because("The lamp is broken", new SetOutOfOrder(SEAT_PLACE, true));
+        term.withReason("The lamp is broken", new SetOutOfOrder(SEAT_PLACE, true));
         assertThat(library.status(before)).contains(Reservation.Status.CANCELLED);
-        assertThat(said(library.reserve(2, 1, Library.hours(1_000, 1_001)))).isEqualTo("SEAT_IN_MAINTENANCE");
+        assertThat(resultOf(library.reserve(2, 1, Library.hours(1_000, 1_001)))).isEqualTo("SEAT_IN_MAINTENANCE");
         library.does(new SetOutOfOrder(SEAT_PLACE, false));
-        assertThat(term.line()).containsExactly("OFFERED 5");
-        assertThat(said(library.reserve(2, 1, Library.hours(100, 101)))).isEqualTo("done");
-        assertThat(said(library.reserve(2, 1, Library.hours(1_000, 1_001)))).isEqualTo("SEAT_LENT");
+        assertThat(term.queue()).containsExactly("OFFERED 5");
+        assertThat(resultOf(library.reserve(2, 1, Library.hours(100, 101)))).isEqualTo("done");
+        assertThat(resultOf(library.reserve(2, 1, Library.hours(1_000, 1_001)))).isEqualTo("SEAT_LENT");
     }
 
     private void drawFourForThree() {
@@ -217,24 +219,26 @@ class AllocationRulesTest {
         drawFourForThree();
         term.by(1, new Withdraw(1));
         term.accept(2, true);
-        assertThat(term.line()).containsExactly("DECLINED", "ACCEPTED 2", "OFFERED 3", "WAITING");
+        assertThat(term.queue()).containsExactly("DECLINED", "ACCEPTED 2", "OFFERED 3", "WAITING");
         term.accept(3, false);
-        assertThat(term.line()).containsExactly("DECLINED", "ACCEPTED 2", "ACCEPTED 1", "OFFERED 3");
+        assertThat(term.queue()).containsExactly("DECLINED", "ACCEPTED 2", "ACCEPTED 1", "OFFERED 3");
         assertThat(term.loan(3).place()).isEqualTo(1);
-        assertThat(said(term.by(3, new Withdraw(1)))).isEqualTo("PLACE_ACCEPTED_ALREADY");
-        assertThat(said(term.by(4, new Accept(1, new UserId(4), 2, false)))).isEqualTo("NO_OFFER");
-        assertThat(said(term.by(3, new Accept(1, new UserId(4), 0, false)))).isEqualTo("NOT_ALLOWED");
+        assertThat(resultOf(term.by(3, new Withdraw(1)))).isEqualTo("PLACE_ACCEPTED_ALREADY");
+        assertThat(resultOf(term.by(4, new Accept(1, new UserId(4), 2, false)))).isEqualTo("NO_OFFER");
+        assertThat(resultOf(term.by(3, new Accept(1, new UserId(4), 0, false)))).isEqualTo("NOT_ALLOWED");
         library.later(DAY.multipliedBy(3));
-        assertThat(said(term.accept(4, false))).as("the tick has not come yet").isEqualTo("NO_OFFER");
+        assertThat(resultOf(term.accept(4, false)))
+                .as("the tick has not come yet")
+                .isEqualTo("NO_OFFER");
     }
 
     @Test
     void placeReturnedDuringTheLoanPeriodGoesToAWaitingApplicant() {
         drawFourForThree();
         Stream.of(1, 2, 3).forEach(student -> term.accept(student, false));
-        term.later(DAY.multipliedBy(60));
+        term.advance(DAY.multipliedBy(60));
         term.by(1, new EndLoan(term.loan(1).number(), false));
-        assertThat(term.line()).containsExactly("GAVE_BACK", "ACCEPTED 2", "ACCEPTED 3", "OFFERED 1");
+        assertThat(term.queue()).containsExactly("GAVE_BACK", "ACCEPTED 2", "ACCEPTED 3", "OFFERED 1");
         term.accept(4, false);
         assertThat(term.loan(4).term().days())
                 .isEqualTo(new RuleTerms.Days(
@@ -246,12 +250,12 @@ class AllocationRulesTest {
     void holderOfABrokenPlaceBecomesFirstInLineWithoutDisplacingAnyone() {
         drawFourForThree();
         Stream.of(1, 2, 3).forEach(student -> term.accept(student, false));
-        assertThat(said(library.does(new SetOutOfOrder(1, true)))).isEqualTo("REASON_NEEDED");
-        term.because("The lock is broken", new SetOutOfOrder(1, true));
-        assertThat(term.line()).containsExactly("WAITING", "ACCEPTED 2", "ACCEPTED 3", "WAITING");
+        assertThat(resultOf(library.does(new SetOutOfOrder(1, true)))).isEqualTo("REASON_NEEDED");
+        term.withReason("The lock is broken", new SetOutOfOrder(1, true));
+        assertThat(term.queue()).containsExactly("WAITING", "ACCEPTED 2", "ACCEPTED 3", "WAITING");
         assertThat(term.loan(1).isOver(library.now())).isTrue();
         library.does(new SetOutOfOrder(1, false));
-        assertThat(term.line()).containsExactly("OFFERED 1", "ACCEPTED 2", "ACCEPTED 3", "WAITING");
+        assertThat(term.queue()).containsExactly("OFFERED 1", "ACCEPTED 2", "ACCEPTED 3", "WAITING");
         assertThat(term.allocation().changes())
                 .extracting(change -> change.kind() + " " + change.reason())
                 .containsExactly("OUT_OF_ORDER The lock is broken", "PUT_BACK ");
@@ -261,44 +265,44 @@ class AllocationRulesTest {
     void everyStaffChangeRequiresAndRecordsAReason() {
         drawFourForThree();
         term.accept(2, true);
-        List<SeatCommand> changes = List.of(
+        List<LibraryCommand> changes = List.of(
                 new RemoveTicket(1, "T1"), new EndLoan(1, false), new TakeOut(1, 3, true), new CancelAllocation(1));
-        for (SeatCommand change : changes) {
-            assertThat(said(term.because(" ", change))).isEqualTo("REASON_NEEDED");
-            assertThat(said(term.because("Reason " + changes.indexOf(change), change)))
+        for (LibraryCommand change : changes) {
+            assertThat(resultOf(term.withReason(" ", change))).isEqualTo("REASON_NEEDED");
+            assertThat(resultOf(term.withReason("Reason " + changes.indexOf(change), change)))
                     .isEqualTo("done");
         }
-        term.later(Duration.ZERO);
-        assertThat(term.line()).containsExactly("REMOVED", "REMOVED", "CANCELLED", "CANCELLED");
+        term.advance(Duration.ZERO);
+        assertThat(term.queue()).containsExactly("REMOVED", "REMOVED", "CANCELLED", "CANCELLED");
         assertThat(term.book().all().toList().toString()).contains("Reason 0", "Reason 1", "Reason 2", "Reason 3");
     }
 
     @Test
     void branchStaffManageAllocationsOnlyInTheirOwnBranch() {
-        library.does(new SeatCommand.AddSeat("Annex", "Hall", false, false, false));
+        library.does(new LibraryCommand.AddSeat("Annex", "Hall", false, false, false));
         term.announce(1);
         Stream.of("Annex", "Main").forEach(branch -> {
-            library.does(new SeatCommand.ChangeUser(
-                    new UserId(1), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of(branch))))));
-            assertThat(said(library.does(Library.student(1).because("Closed"), new CancelAllocation(1))))
+            library.does(new LibraryCommand.ChangeUser(
+                    new UserId(1), UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of(branch))))));
+            assertThat(resultOf(library.does(Library.student(1).withReason("Closed"), new CancelAllocation(1))))
                     .isEqualTo(branch.equals("Main") ? "done" : "NOT_ALLOWED");
         });
     }
 
     @Test
     void namesAreDeletedFirstAndTicketsAreDeletedAfter400Days() {
-        library.does(new NamesCommand.KeepNames(30));
+        library.does(new NameRetentionCommand.KeepNames(30));
         drawFourForThree();
         term.accept(1, false);
-        term.later(DAY.multipliedBy(178));
+        term.advance(DAY.multipliedBy(178));
         assertThat(term.book().all().flatMap(each -> each.owner().stream())).hasSize(5);
         int before = library.events.size();
-        term.later(DAY);
+        term.advance(DAY);
         assertThat(term.book().all().flatMap(each -> each.owner().stream())).isEmpty();
         assertThat(library.events.subList(before, library.events.size()).toString())
                 .doesNotContainPattern("user=[1-9]");
         assertThat(term.book().applications()).hasSize(4);
-        term.later(DAY.multipliedBy(370));
+        term.advance(DAY.multipliedBy(370));
         assertThat(term.book().all().filter(each -> !(each instanceof LoanPlace)))
                 .containsExactly(term.allocation());
         assertThat(term.allocation().archived()).isTrue();

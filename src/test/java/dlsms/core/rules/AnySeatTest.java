@@ -11,23 +11,23 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatIndex;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Picture;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -59,7 +59,7 @@ class AnySeatTest {
     }
 
     private Outcome together(int count) {
-        return ann.does(new SeatCommand.ReserveAny(ann.wish(morning, anyIn("Hall")), count, true));
+        return ann.does(new LibraryCommand.ReserveAny(ann.criteria(morning, anyIn("Hall")), count, true));
     }
 
     /** Adds seats from number 10 on, in one row. A coordinate of 0 leaves the seat off the plan. */
@@ -119,8 +119,8 @@ class AnySeatTest {
     @Test
     void groupGetsTheSmallestRoomThatHoldsIt() {
         campus.changes(OTHER_ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 3));
-        var three =
-                new SeatCommand.ReserveAny(ann.wish(morning, anyIn("")).with(new PartyWish(3, List.of())), 1, false);
+        var three = new LibraryCommand.ReserveAny(
+                ann.criteria(morning, anyIn("")).with(new PartyRequest(3, List.of())), 1, false);
 
         assertThat(seats(ann.does(three))).containsExactly(6);
         assertThat(seats(ann.does(three))).containsExactly(5);
@@ -143,7 +143,7 @@ class AnySeatTest {
                 new PlanShape(PlanShape.Kind.TABLE, 600, 1_400, 1_800, 500, ""),
                 new PlanShape(PlanShape.Kind.TABLE, 2_600, 1_400, 2_800, 500, ""));
         refused(Refusal.NO_SEAT_FITS, together(6));
-        library.does(new SeatCommand.ChangePlace(
+        library.does(new LibraryCommand.ChangePlace(
                 new Scope("Main", "Hall"),
                 new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(tables))));
 
@@ -166,13 +166,13 @@ class AnySeatTest {
         addHall(1_000, 1_000, 1_000, 2_000);
         for (int row = 0; row < 4; row++) {
             var position = new SeatDetails.Position(row < 3 ? 1_000 : 2_000, 1_000 + 2_000 * (row % 3));
-            library.does(new SeatCommand.ChangeSeat(
+            library.does(new LibraryCommand.ChangeSeat(
                     new SeatId(10 + row),
                     SeatChange.builder().position(position).build(),
-                    SeatCommand.WhenReserved.CANCEL));
+                    LibraryCommand.WhenReserved.CANCEL));
         }
         var wide = new Picture.Upload(new Picture.File("hash", 1, 4_000, 1_000), Picture.Content.NONE);
-        library.does(new SeatCommand.SetPicture(
+        library.does(new LibraryCommand.SetPicture(
                 new Scope("Main", "Hall"), Optional.empty(), new Picture.Change(Optional.of(wide), new TreeMap<>())));
 
         refused(Refusal.NO_SEAT_FITS, together(4));
@@ -185,7 +185,7 @@ class AnySeatTest {
 
         refused(Refusal.ONLY_FOR_GROUPS, ann.reservesAny(morning, anyIn("Silent")));
         assertThat(seats(ann.reservesAny(morning, anyIn("Silent"), anyIn("")))).containsExactly(3);
-        assertThat(seats(library.does(new SeatCommand.ReserveAny(ben.wish(morning, anyIn("")), 1, false))))
+        assertThat(seats(library.does(new LibraryCommand.ReserveAny(ben.criteria(morning, anyIn("")), 1, false))))
                 .containsExactly(4);
     }
 
@@ -218,13 +218,13 @@ class AnySeatTest {
 
     @Test
     void waitlistEntryIsCountedPerPeriodAndEndsWithIt() {
-        campus.changes(DESK, Library.closed(true));
+        campus.changes(DESK, Library.maintenance(true));
         ann.reservesAny(morning, anyIn("", "power"));
         ann.reservesAny(morning, anyIn("", "power"));
         ben.reservesAny(morning, anyIn("", "power"));
         ben.reservesAny(campus.from("14:00", "15:00"), anyIn("", "power"));
         assertThat(library.waitlist())
-                .extracting(entry -> library.state.placeInQueue(entry, 9))
+                .extracting(entry -> library.state.positionInQueue(entry, 9))
                 .containsExactly(1, 2, 1);
         assertThat(library.state.nextDue()).contains(morning.end());
 
@@ -236,7 +236,7 @@ class AnySeatTest {
     @Test
     void invalidWishesAreRefused() {
         refused(Refusal.AREA_UNKNOWN, ann.reservesAny(morning, anyIn("Attic")));
-        refused(Refusal.BRANCH_UNKNOWN, ann.reservesAny(morning, anyIn("").in(new Scope("Moon", ""))));
+        refused(Refusal.BRANCH_UNKNOWN, ann.reservesAny(morning, anyIn("").withPlace(new Scope("Moon", ""))));
         refused(Refusal.SEAT_UNKNOWN, ann.reservesAny(morning, SeatPreference.of(new SeatId(-1))));
         refused(
                 Refusal.PREFERENCES_IN_TWO_BRANCHES,
@@ -245,7 +245,9 @@ class AnySeatTest {
         refused(Refusal.END_NOT_AFTER_START, ann.reservesAny(new Slot(morning.end(), morning.start()), anyIn("")));
         refused(Refusal.TOO_LONG, ann.reservesAny(new Slot(morning.start(), campus.at("9999-12-31 00:00")), anyIn("")));
         refused(Refusal.STARTED_TOO_LONG_AGO, ann.reservesAny(campus.from("07:00", "12:00"), anyIn("")));
-        refused(Refusal.NOT_ALLOWED, ben.does(new SeatCommand.ReserveAny(ann.wish(morning, anyIn("")), 1, false)));
+        refused(
+                Refusal.NOT_ALLOWED,
+                ben.does(new LibraryCommand.ReserveAny(ann.criteria(morning, anyIn("")), 1, false)));
     }
 
     @Test

@@ -3,18 +3,18 @@ package dlsms.core.rules;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -27,7 +27,7 @@ class BookingRulesTest {
     private final Library library = Library.open();
 
     private Outcome set(String branch, String area, Map<BookingRule, Integer> values) {
-        return library.does(new SeatCommand.SetBookingRules(new Scope(branch, area), new TreeMap<>(values)));
+        return library.does(new LibraryCommand.SetBookingRules(new Scope(branch, area), new TreeMap<>(values)));
     }
 
     private void set(BookingRule rule, int value) {
@@ -40,7 +40,7 @@ class BookingRulesTest {
     }
 
     private Outcome reserve(int seat, Slot slot) {
-        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(seat), slot));
+        return library.does(student(1), new LibraryCommand.Reserve(new UserId(1), new SeatId(seat), slot));
     }
 
     @Test
@@ -77,7 +77,7 @@ class BookingRulesTest {
         set("Main", "", Map.of());
         assertThat(library.state.rules().all()).isEmpty();
         assertThat(set("Nowhere", "", Map.of())).isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
-        assertThat(library.does(student(1), new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>())))
+        assertThat(library.does(student(1), new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>())))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
@@ -89,7 +89,7 @@ class BookingRulesTest {
         assertThat(reserve(1, slot(20, 90)))
                 .isEqualTo(Refusal.START_BETWEEN_STEPS
                         .rejected(15)
-                        .from(slot(30, 90).start()));
+                        .retryableFrom(slot(30, 90).start()));
         assertThat(reserve(1, slot(30, 90))).isInstanceOf(Outcome.Reserved.class);
         library.later(Duration.ofMinutes(7));
         assertThat(reserve(2, slot(0, 60))).as("at once").isInstanceOf(Outcome.Reserved.class);
@@ -100,7 +100,9 @@ class BookingRulesTest {
         set(BookingRule.AHEAD_HOURS_MAX, 24);
         Slot tomorrow = slot(25 * 60, 26 * 60);
         assertThat(reserve(1, tomorrow))
-                .isEqualTo(Refusal.NOT_OPEN_YET.rejected(24).from(library.now().plus(Duration.ofHours(1))));
+                .isEqualTo(Refusal.NOT_OPEN_YET
+                        .rejected(24)
+                        .retryableFrom(library.now().plus(Duration.ofHours(1))));
         library.later(Duration.ofHours(1));
         assertThat(reserve(1, tomorrow)).isInstanceOf(Outcome.Reserved.class);
     }
@@ -119,7 +121,9 @@ class BookingRulesTest {
         reserve(1, slot(0, 60));
         reserve(1, slot(120, 180));
         assertThat(reserve(1, slot(240, 300)))
-                .isEqualTo(Refusal.TOO_MANY_OPEN.rejected(2).from(slot(0, 60).end()));
+                .isEqualTo(Refusal.TOO_MANY_OPEN
+                        .rejected(2)
+                        .retryableFrom(slot(0, 60).end()));
         assertThat(library.reserve(1, 1, slot(240, 300)))
                 .as("staff are not bound")
                 .isInstanceOf(Outcome.Reserved.class);
@@ -145,7 +149,7 @@ class BookingRulesTest {
         assertThat(library.checkIn(reservation))
                 .isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN
                         .rejected()
-                        .from(library.now().plusSeconds(60)));
+                        .retryableFrom(library.now().plusSeconds(60)));
         library.later(Duration.ofMinutes(1));
         assertThat(library.checkIn(reservation)).isInstanceOf(Outcome.CheckedIn.class);
     }
@@ -154,7 +158,7 @@ class BookingRulesTest {
     void extensionCannotExceedTheMaximumDuration() {
         set(BookingRule.MINUTES_MAX, 60);
         var reservation = ((Outcome.Reserved) reserve(1, slot(0, 50))).reservation();
-        var longer = new SeatCommand.ChangeEnd(reservation.id(), slot(0, 61).end());
+        var longer = new LibraryCommand.ChangeEnd(reservation.id(), slot(0, 61).end());
         assertThat(library.does(student(1), longer)).isEqualTo(Refusal.LONGER_THAN_ALLOWED.rejected(60));
         assertThat(library.does(longer)).isInstanceOf(Outcome.Changed.class);
     }

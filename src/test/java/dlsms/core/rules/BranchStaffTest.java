@@ -4,17 +4,17 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,21 +32,21 @@ class BranchStaffTest {
 
     @BeforeEach
     void open() {
-        library.does(new SeatCommand.AddSeat("Science", "Silent", true, false, false));
+        library.does(new LibraryCommand.AddSeat("Science", "Silent", true, false, false));
         assertThat(worksAt(List.of("main "))).isInstanceOf(Outcome.Changed.class);
     }
 
     private Outcome worksAt(List<String> branches) {
-        return library.does(
-                new SeatCommand.ChangeUser(BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(branches)))));
+        return library.does(new LibraryCommand.ChangeUser(
+                BEN, UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(branches)))));
     }
 
-    private Outcome ben(SeatCommand command) {
+    private Outcome ben(LibraryCommand command) {
         return library.does(student(2), command);
     }
 
-    private static SeatCommand.Reserve forAnn(int seat) {
-        return new SeatCommand.Reserve(ANN, new SeatId(seat), hours(1, 2));
+    private static LibraryCommand.Reserve forAnn(int seat) {
+        return new LibraryCommand.Reserve(ANN, new SeatId(seat), hours(1, 2));
     }
 
     @Test
@@ -55,23 +55,24 @@ class BranchStaffTest {
         assertThat(ben(forAnn(3))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
 
         Reservation elsewhere = library.reserved(1, 3, hours(3, 4));
-        assertThat(ben(new SeatCommand.Cancel(elsewhere.id()))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.Move(made.reservation().id(), new SeatId(3))))
+        assertThat(ben(new LibraryCommand.Cancel(elsewhere.id()))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new LibraryCommand.Move(made.reservation().id(), new SeatId(3))))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.Cancel(made.reservation().id()))).isInstanceOf(Outcome.Cancelled.class);
+        assertThat(ben(new LibraryCommand.Cancel(made.reservation().id()))).isInstanceOf(Outcome.Cancelled.class);
     }
 
     @Test
     void branchStaffConfigureOnlyTheirOwnBranch() {
         var values = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60));
-        assertThat(ben(new SeatCommand.SetBookingRules(new Scope("Main", ""), values)))
+        assertThat(ben(new LibraryCommand.SetBookingRules(new Scope("Main", ""), values)))
                 .isInstanceOf(Outcome.Changed.class);
-        assertThat(ben(new SeatCommand.SetBookingRules(new Scope("Science", ""), values)))
+        assertThat(ben(new LibraryCommand.SetBookingRules(new Scope("Science", ""), values)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.SetBookingRules(Scope.ALL, values))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.AddSeat("Main", "Silent", true, false, false)))
+        assertThat(ben(new LibraryCommand.SetBookingRules(Scope.ALL, values)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new LibraryCommand.AddSeat("Main", "Silent", true, false, false)))
                 .isInstanceOf(Outcome.SeatAdded.class);
-        assertThat(ben(new SeatCommand.AddSeat("New", "Silent", true, false, false)))
+        assertThat(ben(new LibraryCommand.AddSeat("New", "Silent", true, false, false)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
@@ -79,23 +80,23 @@ class BranchStaffTest {
     void staffCannotBeAssignedToABlankBranchName() {
         var first = Library.openAt(Level.ZERO);
         // the first release allowed an empty branch name
-        first.does(new SeatCommand.AddSeat("", "Silent", true, false, false));
+        first.does(new LibraryCommand.AddSeat("", "Silent", true, false, false));
         first.upgrade();
         for (String typed : List.of("", " ")) {
-            assertThat(first.does(new SeatCommand.ChangeUser(
-                            BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of(typed)))))))
+            assertThat(first.does(new LibraryCommand.ChangeUser(
+                            BEN, UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of(typed)))))))
                     .isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
         }
     }
 
     @Test
     void branchStaffCannotManageAccountsOrTheCluster() {
-        assertThat(ben(new SeatCommand.ChangeUser(
-                        BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Science")))))))
+        assertThat(ben(new LibraryCommand.ChangeUser(
+                        BEN, UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of("Science")))))))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.SetPassword(ANN, "hash"))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.EraseUser(ANN))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ben(new SeatCommand.Tick())).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new LibraryCommand.SetPassword(ANN, "hash"))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new LibraryCommand.EraseUser(ANN))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new LibraryCommand.Tick())).isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
     @Test

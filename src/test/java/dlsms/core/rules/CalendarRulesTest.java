@@ -8,9 +8,9 @@ import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,8 @@ class CalendarRulesTest {
                         new ZoneOffsets.Change(campus.at("2026-03-29 01:00"), 7_200),
                         new ZoneOffsets.Change(campus.at("2026-10-25 01:00"), 3_600)),
                 Instant.MAX);
-        var hours = new SeatCommand.UsualHours(Optional.of(berlin), new TreeMap<>());
-        campus.library.does(new SeatCommand.SetOpeningHours(
+        var hours = new LibraryCommand.UsualHours(Optional.of(berlin), new TreeMap<>());
+        campus.library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL, Optional.of(hours), new TreeMap<>(), new TreeSet<>(), false));
     }
 
@@ -125,11 +125,11 @@ class CalendarRulesTest {
     void repeatSuspensionWithinAYearIsLonger() {
         campus.sets("{no_shows_max: 1, pause_days: 1, further_pause_days: '10'}");
         misses("2026-03-02");
-        assertThat(ann.standing().pausedUntil()).contains(campus.at("2026-03-03 09:15"));
+        assertThat(ann.details().pausedUntil()).contains(campus.at("2026-03-03 09:15"));
         misses("2027-03-02");
-        assertThat(ann.standing().pausedUntil()).contains(campus.at("2027-03-12 09:15"));
+        assertThat(ann.details().pausedUntil()).contains(campus.at("2027-03-12 09:15"));
         misses("2028-03-12");
-        assertThat(ann.standing().pausedUntil()).contains(campus.at("2028-03-13 09:15"));
+        assertThat(ann.details().pausedUntil()).contains(campus.at("2028-03-13 09:15"));
     }
 
     private void misses(String day) {

@@ -2,26 +2,26 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.settings.RuleFiles;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,9 +54,9 @@ final class Campus {
     final Library library = Library.open();
     final Student ann = new Student(library, new UserId(1));
     final Student ben = new Student(library, new UserId(2));
-    final Student cem = registered("Cem");
-    final Student dana = registered("Dana");
-    final Student eli = registered("Eli");
+    final Student cem = register("Cem");
+    final Student dana = register("Dana");
+    final Student eli = register("Eli");
 
     Campus() {
         Stream.of("Groups", "Groups", "Rooms", "Rooms", "Doctoral").forEach(area -> addSeat("Main", area));
@@ -65,17 +65,17 @@ final class Campus {
                 .forEach(room -> changes(room, SeatChanges.equipped(SeatFeature.GROUP_ROOM, ROOM_PEOPLE)));
     }
 
-    private Student registered(String name) {
-        var made = (Outcome.Registered) library.does(new SeatCommand.Register(name, name, "hash", Role.STUDENT));
+    private Student register(String name) {
+        var made = (Outcome.Registered) library.does(new LibraryCommand.Register(name, name, "hash", Role.STUDENT));
         return new Student(library, made.user().id());
     }
 
     void addSeat(String branch, String area) {
-        library.does(new SeatCommand.AddSeat(branch, area, false, false, false));
+        library.does(new LibraryCommand.AddSeat(branch, area, false, false, false));
     }
 
     void changes(SeatId seat, SeatChange change) {
-        assertThat(library.does(new SeatCommand.ChangeSeat(seat, change, SeatCommand.WhenReserved.REFUSE)))
+        assertThat(library.does(new LibraryCommand.ChangeSeat(seat, change, LibraryCommand.WhenReserved.REFUSE)))
                 .isInstanceOf(Outcome.Changed.class);
     }
 
@@ -169,7 +169,7 @@ final class Campus {
     List<Cause> causes() {
         return library.events.stream()
                 .flatMap(event -> event.changed().stream())
-                .map(SeatEvent.Changed::cause)
+                .map(LibraryEvent.Changed::cause)
                 .toList();
     }
 

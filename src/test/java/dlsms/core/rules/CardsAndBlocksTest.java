@@ -2,17 +2,17 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Permission;
-import dlsms.core.seat.value.Rights;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ class CardsAndBlocksTest {
     }
 
     private Outcome change(UserId user, UserChange change) {
-        return library.does(new SeatCommand.ChangeUser(user, change));
+        return library.does(new LibraryCommand.ChangeUser(user, change));
     }
 
     private User user(UserId id) {
@@ -39,7 +39,7 @@ class CardsAndBlocksTest {
     }
 
     private Optional<UserId> holder(String card) {
-        return library.state.userWith(ProfileField.CARD, card).map(User::id);
+        return library.state.userByField(ProfileField.CARD, card).map(User::id);
     }
 
     @Test
@@ -59,15 +59,15 @@ class CardsAndBlocksTest {
     void importTakesACardFromItsPreviousHolder() {
         change(ANN, card("1"));
         change(BEN, card("2"));
-        library.does(new SeatCommand.ImportUsers(
+        library.does(new LibraryCommand.ImportUsers(
                 List.of(
-                        new SeatCommand.UserRow(user(ANN).studentId(), card("2"), ""),
-                        new SeatCommand.UserRow(user(BEN).studentId(), card("1"), "")),
+                        new LibraryCommand.UserRow(user(ANN).studentId(), card("2"), ""),
+                        new LibraryCommand.UserRow(user(BEN).studentId(), card("1"), "")),
                 1));
         assertThat(Stream.of("1", "2").map(this::holder)).containsExactly(Optional.of(BEN), Optional.of(ANN));
 
-        library.does(new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("new", card("1"), "")), 1));
-        assertThat(user(BEN).standing().card()).isEmpty();
+        library.does(new LibraryCommand.ImportUsers(List.of(new LibraryCommand.UserRow("new", card("1"), "")), 1));
+        assertThat(user(BEN).details().card()).isEmpty();
         assertThat(holder("1")).isPresent();
     }
 

@@ -5,14 +5,14 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,34 +28,34 @@ class ChangeEndTest {
     }
 
     private Outcome end(Actor actor, Instant end) {
-        return library.does(actor, new SeatCommand.ChangeEnd(made.id(), end));
+        return library.does(actor, new LibraryCommand.ChangeEnd(made.id(), end));
     }
 
     @Test
     void extensionKeepsTheReservationId() {
-        assertThat(end(student(1), hour(5))).isEqualTo(new Outcome.Changed(made.until(hour(5))));
-        assertThat(library.state.overlapping(made.seat(), hours(4, 6))).contains(made.until(hour(5)));
+        assertThat(end(student(1), hour(5))).isEqualTo(new Outcome.Changed(made.withEnd(hour(5))));
+        assertThat(library.state.overlapping(made.seat(), hours(4, 6))).contains(made.withEnd(hour(5)));
         assertThat(library.state.overlapping(made.seat(), hours(5, 6))).isEmpty();
-        assertThat(library.events).endsWith(SeatEvent.Changed.updated(Cause.EXTENDED, made, made.until(hour(5))));
+        assertThat(library.events).endsWith(LibraryEvent.Changed.updated(Cause.EXTENDED, made, made.withEnd(hour(5))));
     }
 
     @Test
     void extensionCannotOverlapTheNextReservation() {
         Reservation next = library.reserved(2, 1, hours(4, 6));
         assertThat(end(student(1), hour(5))).isEqualTo(Refusal.SEAT_TAKEN.rejected(next.slot()));
-        assertThat(end(student(1), hour(4))).isEqualTo(new Outcome.Changed(made.until(hour(4))));
+        assertThat(end(student(1), hour(4))).isEqualTo(new Outcome.Changed(made.withEnd(hour(4))));
     }
 
     @Test
     void onlyOwnerAndStaffCanExtend() {
         assertThat(end(student(2), hour(4))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(end(Library.STAFF, hour(4))).isEqualTo(new Outcome.Changed(made.until(hour(4))));
+        assertThat(end(Library.STAFF, hour(4))).isEqualTo(new Outcome.Changed(made.withEnd(hour(4))));
     }
 
     @Test
     void extendedReservationCannotExceed24Hours() {
         assertThat(end(student(1), hour(26))).isEqualTo(Refusal.TOO_LONG.rejected(24));
-        assertThat(end(student(1), hour(25))).isEqualTo(new Outcome.Changed(made.until(hour(25))));
+        assertThat(end(student(1), hour(25))).isEqualTo(new Outcome.Changed(made.withEnd(hour(25))));
     }
 
     @Test
@@ -75,8 +75,8 @@ class ChangeEndTest {
     @Test
     void shorteningOffersTheFreedTimeToTheWaitlist() {
         WaitlistEntry waiter = library.waits(2, 1);
-        assertThat(end(student(1), hour(2))).isEqualTo(new Outcome.Changed(made.until(hour(2))));
-        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(end(student(1), hour(2))).isEqualTo(new Outcome.Changed(made.withEnd(hour(2))));
+        assertThat(library.notifiedEntries()).containsExactly(waiter.id());
         assertThat(library.reserve(2, 1, hours(2, 3))).isInstanceOf(Outcome.Reserved.class);
     }
 

@@ -6,17 +6,17 @@ import static dlsms.core.rules.Library.minutes;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class CheckInAndCancelTest {
         library.waitUntil(hour(1).minus(1, ChronoUnit.MICROS));
 
         assertThat(library.checkIn(reservation))
-                .isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN.rejected().from(hour(1)));
+                .isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN.rejected().retryableFrom(hour(1)));
     }
 
     @Test
@@ -95,9 +95,9 @@ class CheckInAndCancelTest {
         library.waitUntil(minutes(15, 0).start());
 
         library.checkIn(missed);
-        assertThat(library.told()).containsExactly(waiting.id());
+        assertThat(library.notifiedEntries()).containsExactly(waiting.id());
         library.tick();
-        assertThat(library.told()).containsExactly(waiting.id());
+        assertThat(library.notifiedEntries()).containsExactly(waiting.id());
     }
 
     @Test
@@ -105,7 +105,7 @@ class CheckInAndCancelTest {
         Reservation missed = library.reserved(1, 1, hours(0, 3));
         library.waitUntil(minutes(15, 0).start());
 
-        assertThat(library.does(student(2), new SeatCommand.CheckIn(missed.id())))
+        assertThat(library.does(student(2), new LibraryCommand.CheckIn(missed.id())))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.status(missed)).contains(Status.CONFIRMED);
     }
@@ -159,15 +159,15 @@ class CheckInAndCancelTest {
 
         assertThat(library.state.reservation(reservation.id())).isEmpty();
         assertThat(library.cancel(reservation)).isEqualTo(Refusal.CANNOT_CANCEL.rejected(Status.COMPLETED));
-        assertThat(library.does(student(2), new SeatCommand.Cancel(reservation.id())))
+        assertThat(library.does(student(2), new LibraryCommand.Cancel(reservation.id())))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
     @Test
     void unknownReservationIsRefusedWhenNoHistoryIsAvailable() {
-        var state = new SeatState(Policy.DEFAULT);
-        Decision decision = new SeatRules(Policy.DEFAULT)
-                .decide(state, Library.STAFF, hour(0), new SeatCommand.Cancel(new ReservationId(1)));
+        var state = new LibraryState(Policy.DEFAULT);
+        Decision decision = new LibraryRules(Policy.DEFAULT)
+                .decide(state, Library.STAFF, hour(0), new LibraryCommand.Cancel(new ReservationId(1)));
 
         assertThat(decision).isEqualTo(Decision.of(Refusal.RESERVATION_UNKNOWN.rejected()));
     }
@@ -176,22 +176,22 @@ class CheckInAndCancelTest {
     void onlyOwnerAndStaffCanCheckInOrCancel() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
 
-        assertThat(library.does(student(2), new SeatCommand.CheckIn(reservation.id())))
+        assertThat(library.does(student(2), new LibraryCommand.CheckIn(reservation.id())))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(library.does(student(2), new SeatCommand.Cancel(reservation.id())))
+        assertThat(library.does(student(2), new LibraryCommand.Cancel(reservation.id())))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(library.does(student(1), new SeatCommand.CheckIn(reservation.id())))
+        assertThat(library.does(student(1), new LibraryCommand.CheckIn(reservation.id())))
                 .isInstanceOf(Outcome.CheckedIn.class);
-        assertThat(library.does(Library.STAFF, new SeatCommand.Cancel(reservation.id())))
+        assertThat(library.does(Library.STAFF, new LibraryCommand.Cancel(reservation.id())))
                 .isInstanceOf(Outcome.Cancelled.class);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE, 1, Integer.MAX_VALUE})
     void anyUnknownReservationIdIsRefused(int number) {
-        assertThat(library.does(new SeatCommand.CheckIn(new ReservationId(number))))
+        assertThat(library.does(new LibraryCommand.CheckIn(new ReservationId(number))))
                 .isEqualTo(Refusal.RESERVATION_UNKNOWN.rejected());
-        assertThat(library.does(new SeatCommand.Cancel(new ReservationId(number))))
+        assertThat(library.does(new LibraryCommand.Cancel(new ReservationId(number))))
                 .isEqualTo(Refusal.RESERVATION_UNKNOWN.rejected());
     }
 }

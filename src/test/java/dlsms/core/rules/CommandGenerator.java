@@ -1,8 +1,8 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,13 +13,13 @@ public interface CommandGenerator {
     /**
      * A random command.
      *
-     * @param pause the time that must pass before the command is applied
+     * @param delay the time that must pass before the command is applied
      */
-    record Drawn(Duration pause, Actor actor, SeatCommand command) {}
+    record GeneratedCommand(Duration delay, Actor actor, LibraryCommand command) {}
 
     /** Returns the commands that staff must apply to an empty state first, in this order. */
-    List<SeatCommand> setup();
+    List<LibraryCommand> setup();
 
     /** Returns the next random command, which the rules may refuse. */
-    Drawn next(SeatState state, Instant now);
+    GeneratedCommand next(LibraryState state, Instant now);
 }

@@ -8,9 +8,9 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +54,7 @@ class ContinuationTest {
 
         refused(
                 Refusal.DAY_TOO_LONG,
-                ann.does(new SeatCommand.Move(
+                ann.does(new LibraryCommand.Move(
                         imported.id(), DESK, Optional.empty(), Optional.of(campus.from("2026-03-05 08:00", "22:00")))));
     }
 

@@ -6,20 +6,20 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.Request;
 import dlsms.core.lot.SeededOrder;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +45,7 @@ class DailyDrawProperties {
 
     private static final int STEPS = 300;
 
-    private static Library library(List<SeatCommand> setup) {
+    private static Library library(List<LibraryCommand> setup) {
         var library = new Library(Policy.DEFAULT);
         setup.forEach(library::does);
         return library;
@@ -56,8 +56,8 @@ class DailyDrawProperties {
         var generator = new DailyDrawGenerator(new Random(seed));
         Library library = library(generator.setup());
         for (int count = 0; count < STEPS; count++) {
-            CommandGenerator.Drawn next = generator.next(library.state, library.now());
-            library.later(next.pause());
+            CommandGenerator.GeneratedCommand next = generator.next(library.state, library.now());
+            library.later(next.delay());
             step.accept(library, new Request("", next.actor(), next.command()));
         }
         return library;
@@ -66,11 +66,11 @@ class DailyDrawProperties {
     @Property(tries = 60)
     void anySeatSucceedsExactlyIfReservingAMatchingSeatWould(@ForAll long seed) {
         walk(seed, (library, request) -> {
-            if (!(request.command() instanceof SeatCommand.ReserveAny any && any.together() == 1)) {
+            if (!(request.command() instanceof LibraryCommand.ReserveAny any && any.together() == 1)) {
                 library.does(request.actor(), request.command());
                 return;
             }
-            List<SeatId> possible = reservable(library, request.actor(), any.wish());
+            List<SeatId> possible = reservable(library, request.actor(), any.criteria());
             switch (library.does(request.actor(), any)) {
                 case Outcome.ReservedSeveral(List<Reservation> made) ->
                     assertThat(possible).contains(made.getFirst().seat());
@@ -82,21 +82,21 @@ class DailyDrawProperties {
     }
 
     /** Tries each matching seat without the index. */
-    private static List<SeatId> reservable(Library library, Actor actor, SeatWish wish) {
-        var rules = new SeatRules(Policy.DEFAULT);
+    private static List<SeatId> reservable(Library library, Actor actor, SeatCriteria wish) {
+        var rules = new LibraryRules(Policy.DEFAULT);
         return library.state.seats().stream()
                 .filter(seat -> wish.preferences().stream()
                         .anyMatch(each -> each.seat()
                                 .map(seat.id()::equals)
-                                .orElse(each.place().has(seat)
+                                .orElse(each.place().contains(seat)
                                         && (seat.power() || each.features().isEmpty()))))
                 .map(Seat::id)
                 .filter(seat -> rules.decide(
                                         library.state,
                                         actor,
                                         library.now(),
-                                        new SeatCommand.ReserveSeveral(
-                                                wish.user(), List.of(new SeatCommand.SeatTime(seat, wish.slot()))))
+                                        new LibraryCommand.ReserveSeveral(
+                                                wish.user(), List.of(new LibraryCommand.SeatTime(seat, wish.slot()))))
                                 .outcome()
                         instanceof Outcome.ReservedSeveral)
                 .toList();
@@ -118,7 +118,7 @@ class DailyDrawProperties {
             assertThat(restarted.state.draws().nextDue())
                     .isEqualTo(library.state.draws().nextDue());
             changes(library)
-                    .map(SeatEvent.Changed::record)
+                    .map(LibraryEvent.Changed::record)
                     .forEach(record -> assertThat(RecordCodec.decode(RecordCodec.encodeAny(record)))
                             .isEqualTo(record));
         });
@@ -128,8 +128,8 @@ class DailyDrawProperties {
     void resultDoesNotDependOnWhenUsersEnter(@ForAll long seed) {
         var dice = new Random(seed);
         var generator = new DailyDrawGenerator(dice);
-        List<SeatWish> wishes = IntStream.rangeClosed(1, dice.nextInt(2, 2 * DailyDraw.BATCH_ENTRIES))
-                .mapToObj(user -> generator.wish(new UserId(user), onDay(1)))
+        List<SeatCriteria> wishes = IntStream.rangeClosed(1, dice.nextInt(2, 2 * DailyDraw.BATCH_ENTRIES_MAX))
+                .mapToObj(user -> generator.criteria(new UserId(user), onDay(1)))
                 .toList();
 
         Library one = drawnAfterShuffling(wishes, seed, dice);
@@ -141,12 +141,12 @@ class DailyDrawProperties {
                 .isEqualTo(other.waitlist());
     }
 
-    private static Library drawnAfterShuffling(List<SeatWish> wishes, long seed, Random dice) {
+    private static Library drawnAfterShuffling(List<SeatCriteria> wishes, long seed, Random dice) {
         Library library = library(DailyDrawGenerator.setup(wishes.size(), 20));
         var entries = new ArrayList<>(wishes);
         entries.addAll(wishes.subList(0, dice.nextInt(wishes.size()))); // entering twice doesn't help either
         Collections.shuffle(entries, dice);
-        for (SeatWish wish : entries) {
+        for (SeatCriteria wish : entries) {
             library.later(Duration.ofSeconds(dice.nextInt(40)));
             library.does(new DrawCommand.EnterDraw(wish, List.of()));
         }
@@ -164,7 +164,7 @@ class DailyDrawProperties {
 
         for (int day = 1; day <= days; day++) {
             for (int user = 1; user <= seats * days; user++) {
-                new Student(library, new UserId(user)).enters(onDay(day), Campus.anyIn(""));
+                new Student(library, new UserId(user)).entersDraw(onDay(day), Campus.anyIn(""));
             }
             draw(library, dice);
         }
@@ -191,12 +191,12 @@ class DailyDrawProperties {
                         .mapToObj(seed ->
                                 walk(seed, (library, request) -> library.does(request.actor(), request.command())))
                         .flatMap(DailyDrawProperties::changes)
-                        .map(SeatEvent.Changed::cause)
+                        .map(LibraryEvent.Changed::cause)
                         .distinct())
                 .containsAll(CAUSES);
     }
 
-    private static Stream<SeatEvent.Changed> changes(Library library) {
+    private static Stream<LibraryEvent.Changed> changes(Library library) {
         return library.events.stream().flatMap(event -> event.changed().stream());
     }
 

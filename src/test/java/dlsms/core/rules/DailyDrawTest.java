@@ -10,24 +10,24 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawResult;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.DrawBook;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.DrawBook;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ class DailyDrawTest {
     }
 
     private void annEntersOn(DayOfWeek... weekdays) {
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(weekdays)));
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")), List.of(weekdays)));
     }
 
     private Stream<UserId> usersWith(Cause cause) {
@@ -70,7 +70,7 @@ class DailyDrawTest {
     @Test
     void winnersGetTheirBestPreferenceAndLosersWaitInTheOrderOfTheDraw() {
         Stream.of(ann, ben, campus.cem, campus.dana, campus.eli)
-                .forEach(each -> each.enters(tuesday, SeatPreference.of(DESK), anyIn("Silent")));
+                .forEach(each -> each.entersDraw(tuesday, SeatPreference.of(DESK), anyIn("Silent")));
 
         DrawResult result = drawAt("18:00");
 
@@ -86,7 +86,7 @@ class DailyDrawTest {
     @Test
     void everyPathToTheDayIsRefusedFromTheReleaseUntilTheLastEntryIsServed() {
         Reservation tonight = accepted(ben.reserves(DESK, campus.from("22:00", "23:00")));
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
         campus.waitsUntil("18:00");
 
         assertThat(List.of(
@@ -95,8 +95,8 @@ class DailyDrawTest {
                         ben.reservesSeveral(DESK, tuesday),
                         ben.sitsDown(TABLE, tuesday.end()),
                         ben.changesEnd(tonight, tuesday.end()),
-                        ben.does(new SeatCommand.Move(tonight.id(), DESK, Optional.empty(), Optional.of(tuesday))),
-                        ben.does(new SeatCommand.JoinWaitlist(
+                        ben.does(new LibraryCommand.Move(tonight.id(), DESK, Optional.empty(), Optional.of(tuesday))),
+                        ben.does(new LibraryCommand.JoinWaitlist(
                                 ben.id(),
                                 Optional.empty(),
                                 "Main",
@@ -105,7 +105,7 @@ class DailyDrawTest {
                 .allSatisfy(outcome -> assertThat(
                                 refused(Refusal.DRAW_UNDER_WAY, outcome).possibleFrom())
                         .contains(library.now().plusSeconds(2)));
-        refused(Refusal.NO_DRAW, ben.enters(tuesday, anyIn("")));
+        refused(Refusal.NO_DRAW, ben.entersDraw(tuesday, anyIn("")));
         refused(Refusal.NOT_ALLOWED, ben.does(new DrawCommand.ServeDraw(7)));
         accepted(ben.reserves(TABLE, campus.from("19:00", "20:00")));
         accepted(ben.reserves(ANNEX_DESK, tuesday));
@@ -116,7 +116,7 @@ class DailyDrawTest {
 
     @Test
     void entriesComeFirstEvenIfStaffMoveTheReleaseOrRemoveTheRules() {
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
         assertThat(book.nextDue()).contains(campus.at("18:00"));
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '12:00'}");
         assertThat(book.nextDue()).contains(campus.at("12:00"));
@@ -131,15 +131,15 @@ class DailyDrawTest {
     void lossCountsOnlyIfAnySeatWasAcceptableAndEndsWithAWin() {
         IntStream.of(1, 2, 3, 4, 5, 6).forEach(seat -> library.reserve(5, seat, tuesday));
         List<Student> rivals = List.of(ann, ben);
-        rivals.forEach(each -> each.enters(tuesday, anyIn("Silent"), anyIn("")));
-        campus.cem.enters(tuesday, anyIn("Silent"), anyIn("", "power"));
-        campus.dana.enters(tuesday, anyIn("Rooms")); // no room is left to be drawn
-        ToIntFunction<Student> losses = each -> each.standing().history().drawLosses();
+        rivals.forEach(each -> each.entersDraw(tuesday, anyIn("Silent"), anyIn("")));
+        campus.cem.entersDraw(tuesday, anyIn("Silent"), anyIn("", "power"));
+        campus.dana.entersDraw(tuesday, anyIn("Rooms")); // no room is left to be drawn
+        ToIntFunction<Student> losses = each -> each.details().history().drawLosses();
         drawAt("18:00");
         assertThat(rivals.stream().mapToInt(losses)).containsExactlyInAnyOrder(1, 0);
         assertThat(Stream.of(campus.cem, campus.dana).mapToInt(losses)).containsOnly(0);
 
-        rivals.forEach(each -> each.enters(campus.from("2026-03-04 09:00", "13:00"), anyIn("")));
+        rivals.forEach(each -> each.entersDraw(campus.from("2026-03-04 09:00", "13:00"), anyIn("")));
         drawAt("2026-03-03 18:00");
 
         assertThat(rivals.stream().mapToInt(losses)).containsOnly(0);
@@ -148,12 +148,12 @@ class DailyDrawTest {
     @Test
     void nobodyOvertakesALoserOnTheWaitlist() {
         campus.sets("{branch: 'Main', hold_minutes: 10}");
-        Stream.of(ann, ben).forEach(each -> each.enters(tuesday, anyIn("", "power")));
+        Stream.of(ann, ben).forEach(each -> each.entersDraw(tuesday, anyIn("", "power")));
         campus.cem.waitsFor(DESK);
         drawAt("18:00");
         campus.dana.reservesAny(tuesday, SeatPreference.of(DESK));
 
-        library.does(new SeatCommand.Cancel(library.reservations().getFirst().id()));
+        library.does(new LibraryCommand.Cancel(library.reservations().getFirst().id()));
 
         assertThat(library.state.offersOf(DESK))
                 .extracting(WaitlistEntry::user)
@@ -163,7 +163,7 @@ class DailyDrawTest {
     @Test
     void seatsThatNoLoserNeedsAreOfferedToTheOtherWaitingUsers() {
         campus.sets("{branch: 'Main', hold_minutes: 10}");
-        Stream.of(ann, ben, campus.cem).forEach(each -> each.enters(tuesday, anyIn("Silent")));
+        Stream.of(ann, ben, campus.cem).forEach(each -> each.entersDraw(tuesday, anyIn("Silent")));
         WaitlistEntry other = campus.dana.waitsFor(OTHER_DESK);
         drawAt("18:00");
 
@@ -180,7 +180,7 @@ class DailyDrawTest {
     @Test
     void loserWhoseRemainingTimeIsTooShortBlocksNoOffer() {
         campus.sets("{branch: 'Main', hold_minutes: 10, minutes_min: 240}");
-        Stream.of(ann, ben).forEach(each -> each.enters(tuesday, SeatPreference.of(DESK)));
+        Stream.of(ann, ben).forEach(each -> each.entersDraw(tuesday, SeatPreference.of(DESK)));
         WaitlistEntry other = campus.dana.waitsFor(DESK);
         drawAt("18:00");
 
@@ -192,7 +192,7 @@ class DailyDrawTest {
     @Test
     void requiredNoticeCountsFromTheScheduledTimeOfTheDraw() {
         campus.sets("{branch: 'Main', reserve_before_minutes: 900}");
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
 
         assertThat(drawAt("18:01").winners()).containsExactly(1);
     }
@@ -200,7 +200,7 @@ class DailyDrawTest {
     @Test
     void entryForTheBranchTakesPartInTheDrawOfEachArea() {
         campus.sets("{branch: 'Main', area: 'Doctoral', ahead_from: '12:00'}");
-        Stream.of(ann, ben).forEach(each -> each.enters(tuesday, anyIn("")));
+        Stream.of(ann, ben).forEach(each -> each.entersDraw(tuesday, anyIn("")));
 
         assertThat(drawAt("12:00").entries()).isOne();
         assertThat(drawAt("18:00").winners()).containsExactly(2);
@@ -222,8 +222,8 @@ class DailyDrawTest {
 
     @Test
     void secondEntryForADayReplacesTheFirstAndOnlyItsOwnerWithdrawsIt() {
-        ann.enters(tuesday, anyIn(""));
-        ann.enters(campus.from("2026-03-03 14:00", "15:00"), SeatPreference.of(ANNEX_DESK));
+        ann.entersDraw(tuesday, anyIn(""));
+        ann.entersDraw(campus.from("2026-03-03 14:00", "15:00"), SeatPreference.of(ANNEX_DESK));
         assertThat(book.entriesOf(ann.id()))
                 .extracting(entry -> entry.area().branch())
                 .containsExactly("Annex");
@@ -239,17 +239,17 @@ class DailyDrawTest {
     void rulesAreCheckedWhenEnteringAndAgainAtTheDraw() {
         campus.sets("{branch: 'Main', minutes_max: 240, seats_at_a_time_max: 1}");
         campus.sets("{branch: 'Annex', daily_draw: false}");
-        refused(Refusal.LONGER_THAN_ALLOWED, ann.enters(campus.from("2026-03-03 09:00", "14:00"), anyIn("")));
-        refused(Refusal.NO_DRAW, ann.enters(tuesday, SeatPreference.of(ANNEX_DESK)));
-        refused(Refusal.DRAW_NOT_OPEN_YET, ann.enters(campus.from("2026-03-10 09:00", "10:00"), anyIn("")));
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.entersDraw(campus.from("2026-03-03 09:00", "14:00"), anyIn("")));
+        refused(Refusal.NO_DRAW, ann.entersDraw(tuesday, SeatPreference.of(ANNEX_DESK)));
+        refused(Refusal.DRAW_NOT_OPEN_YET, ann.entersDraw(campus.from("2026-03-10 09:00", "10:00"), anyIn("")));
         library.reserve(1, 1, tuesday);
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
 
         drawAt("18:00");
 
         assertThat(usersWith(Cause.DRAW_REFUSED)).containsExactly(ann.id());
         assertThat(library.waitlist()).isEmpty();
-        assertThat(ann.standing().history().drawLosses()).isZero();
+        assertThat(ann.details().history().drawLosses()).isZero();
     }
 
     @Test
@@ -260,7 +260,7 @@ class DailyDrawTest {
         drawAt("18:00");
 
         assertThat(book.entriesOf(ann.id()))
-                .extracting(entry -> entry.wish().slot())
+                .extracting(entry -> entry.criteria().slot())
                 .containsExactly(campus.from("2026-03-09 09:00", "13:00"));
     }
 
@@ -292,8 +292,8 @@ class DailyDrawTest {
     @Test
     void winnerKeepsTheRoomAnswer() {
         campus.sets("{branch: 'Main', room_question: 'Purpose?'}");
-        var party = new PartyWish(2, List.of(Guest.invited(ben.id(), false)), "Seminar");
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")).with(party), List.of()));
+        var party = new PartyRequest(2, List.of(Guest.invited(ben.id(), false)), "Seminar");
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")).with(party), List.of()));
 
         drawAt("18:00");
 
@@ -302,10 +302,10 @@ class DailyDrawTest {
 
     @Test
     void erasedUserIsNeitherDrawnNorInvited() {
-        var party = new PartyWish(3, List.of(Guest.invited(ben.id(), false), Guest.invited(campus.cem.id(), false)));
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")).with(party), List.of()));
-        ben.enters(tuesday, anyIn(""));
-        library.does(new SeatCommand.EraseUser(ben.id()));
+        var party = new PartyRequest(3, List.of(Guest.invited(ben.id(), false), Guest.invited(campus.cem.id(), false)));
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")).with(party), List.of()));
+        ben.entersDraw(tuesday, anyIn(""));
+        library.does(new LibraryCommand.EraseUser(ben.id()));
 
         assertThat(drawAt("18:00").entries()).isOne();
 
@@ -316,10 +316,10 @@ class DailyDrawTest {
 
     @Test
     void oldResultsAreDeleted() {
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
         drawAt("18:00");
         campus.waitsUntil("2026-06-01 08:00");
-        ann.enters(campus.from("2026-06-02 09:00", "13:00"), anyIn(""));
+        ann.entersDraw(campus.from("2026-06-02 09:00", "13:00"), anyIn(""));
 
         DrawResult latest = drawAt("18:00");
 

@@ -5,14 +5,14 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.value.Level;
 import dlsms.feature.settings.RuleFiles;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -32,8 +32,8 @@ class DatedRulesTest {
     private final Campus campus = new Campus();
     private final Student ann = campus.ann;
 
-    private RuleBook.InEffect inEffect(Scope scope, String day) {
-        return campus.library.state.rules().asked(scope, LocalDate.parse(day));
+    private RuleBook.EffectiveRules inEffect(Scope scope, String day) {
+        return campus.library.state.rules().resolve(scope, LocalDate.parse(day));
     }
 
     private int minutesMax(Scope scope, String day) {
@@ -201,6 +201,6 @@ class DatedRulesTest {
     }
 
     private static Level levelOf(String json) {
-        return RuleFiles.commands(json).getFirst().since();
+        return RuleFiles.commands(json).getFirst().requiredLevel();
     }
 }

@@ -8,16 +8,16 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.StaffRole;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class DeskStaffLimitsTest {
     private Student employed(Student student, StaffRole role) {
         var assignment = new Assignment(role, List.of("Main"), false);
         campus.library.does(
-                new SeatCommand.ChangeUser(student.id(), UserChange.NONE.assigned(Optional.of(assignment))));
+                new LibraryCommand.ChangeUser(student.id(), UserChange.NONE.withAssignment(Optional.of(assignment))));
         return student;
     }
 
@@ -65,7 +65,7 @@ class DeskStaffLimitsTest {
     void managersAndReservationsForOthersStayExempt() {
         campus.sets("{minutes_max: 60, limits_for_desk_staff: true}");
         accepted(manager.reserves(DESK, allDay));
-        accepted(clerk.does(new SeatCommand.Reserve(ben.id(), OTHER_DESK, allDay)));
+        accepted(clerk.does(new LibraryCommand.Reserve(ben.id(), OTHER_DESK, allDay)));
     }
 
     @Test
@@ -78,7 +78,7 @@ class DeskStaffLimitsTest {
         var longer = Optional.of(campus.from("2026-03-03 09:00", "21:00"));
         refused(
                 Refusal.LONGER_THAN_ALLOWED,
-                clerk.does(new SeatCommand.Move(inside.id(), TABLE, Optional.empty(), longer)));
+                clerk.does(new LibraryCommand.Move(inside.id(), TABLE, Optional.empty(), longer)));
     }
 
     @Test
@@ -90,8 +90,8 @@ class DeskStaffLimitsTest {
     }
 
     private Optional<Outcome.Rejected> searches(Student who, String area) {
-        SeatState state = campus.library.state;
-        return BookingRuleChecks.refused(
+        LibraryState state = campus.library.state;
+        return BookingRuleChecks.check(
                 state, new Scope("Main", area), state.user(who.id()), allDay, campus.library.now());
     }
 }

@@ -11,23 +11,23 @@ import static org.assertj.core.api.Assertions.tuple;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawPriority;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.User;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.engine.raft.LogPosition;
 import dlsms.feature.settings.TimeZones;
@@ -59,10 +59,10 @@ class DisplacedRequestsTest {
     @Test
     void drawEntryIsCutToAShortDayAndGrowsBack() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', minutes_min: 480}");
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
 
         opens("2026-03-03", OpenSpan.of(480, 720));
-        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-03 09:00", "12:00"));
+        assertThat(entry().criteria().slot()).isEqualTo(campus.from("2026-03-03 09:00", "12:00"));
         opens("2026-03-03", OpenSpan.of(480, 960));
         campus.draws();
 
@@ -73,13 +73,13 @@ class DisplacedRequestsTest {
     @Test
     void closedDayEndsAnEntryAndMovesARepeatingOne() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        ben.enters(tuesday, anyIn(""));
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+        ben.entersDraw(tuesday, anyIn(""));
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")), List.of(DayOfWeek.values())));
 
         opens("2026-03-03");
 
         assertThat(campus.causes()).filteredOn(Cause.DRAW_SKIPPED::equals).hasSize(2);
-        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
+        assertThat(entry().criteria().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
     }
 
     @Test
@@ -87,19 +87,19 @@ class DisplacedRequestsTest {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         opens("2026-03-04");
         opens("2026-03-05", OpenSpan.of(480, 720));
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")), List.of(DayOfWeek.values())));
 
         campus.draws();
         assertThat(campus.causes()).containsSubsequence(Cause.DRAW_WON, Cause.DRAW_SKIPPED, Cause.DRAW_CHANGED);
-        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-05 09:00", "12:00"));
+        assertThat(entry().criteria().slot()).isEqualTo(campus.from("2026-03-05 09:00", "12:00"));
         campus.draws();
-        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-06 09:00", "18:00"));
+        assertThat(entry().criteria().slot()).isEqualTo(campus.from("2026-03-06 09:00", "18:00"));
     }
 
     @Test
     void seatFromADelayedDrawCanBeMissedWithoutPenalty() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', no_shows_max: 1}");
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
 
         library.waitUntil(campus.at("2026-03-03 10:00"));
         campus.draws();
@@ -107,13 +107,13 @@ class DisplacedRequestsTest {
         campus.waitsUntil("10:15");
 
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
     void drawJustBeforeAnEarlyClosingGivesNoPastTime() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
         opens("2026-03-03", OpenSpan.of(480, 720));
 
         library.waitUntil(campus.at("2026-03-03 11:50"));
@@ -126,15 +126,15 @@ class DisplacedRequestsTest {
     void winThatTheLibraryCancelsReturnsItsPriority() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         User user = library.state.user(ann.id()).orElseThrow();
-        library.state.restore(user.with(user.standing().history().with(new DrawPriority(3, 0, List.of()))));
-        ann.enters(tuesday, anyIn(""));
+        library.state.restore(user.with(user.details().history().with(new DrawPriority(3, 0, List.of()))));
+        ann.entersDraw(tuesday, anyIn(""));
         campus.draws();
         accepted(ann.undoes(accepted(ann.cancels(campus.open(ann).getFirst()))));
-        assertThat(ann.standing().history().drawLosses()).isZero();
+        assertThat(ann.details().history().drawLosses()).isZero();
 
         opens("2026-03-03");
 
-        assertThat(ann.standing().history().drawPriority()).isEqualTo(new DrawPriority(3, 0, List.of()));
+        assertThat(ann.details().history().drawPriority()).isEqualTo(new DrawPriority(3, 0, List.of()));
     }
 
     @Test
@@ -153,7 +153,7 @@ class DisplacedRequestsTest {
         campus.sets("{hold_minutes: 10}");
         Reservation bens = accepted(ben.reserves(OTHER_TABLE, tuesday));
         Stream.of(ann, cem)
-                .forEach(each -> each.does(new SeatCommand.JoinWaitlist(
+                .forEach(each -> each.does(new LibraryCommand.JoinWaitlist(
                         each.id(),
                         Optional.empty(),
                         "Main",
@@ -174,7 +174,7 @@ class DisplacedRequestsTest {
         accepted(ben.reserves(DOCTORAL_DESK, tuesday));
         cem.reservesAny(tuesday, anyIn("Doctoral"));
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
 
         setsTimeZone("America/New_York");
 
@@ -200,7 +200,7 @@ class DisplacedRequestsTest {
     @Test
     void cutEntryWinsASeatThatAllowsOnlyTheShorterPeriod() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        ann.enters(tuesday, anyIn("Doctoral"));
+        ann.entersDraw(tuesday, anyIn("Doctoral"));
         opens("2026-03-03", OpenSpan.of(480, 720));
         campus.sets("{branch: 'Main', area: 'Doctoral', minutes_max: 180}");
 
@@ -215,9 +215,10 @@ class DisplacedRequestsTest {
         var priority = new DrawPriority(3, 0, List.of());
         for (Student each : List.of(ann, ben)) {
             User user = library.state.user(each.id()).orElseThrow();
-            library.state.restore(user.with(user.standing().history().with(priority)));
-            var party = new PartyWish(2, List.of(Guest.invited((each == ann ? ben : ann).id(), false)));
-            each.does(new DrawCommand.EnterDraw(each.wish(tuesday, anyIn("")).with(party), List.of()));
+            library.state.restore(user.with(user.details().history().with(priority)));
+            var party = new PartyRequest(2, List.of(Guest.invited((each == ann ? ben : ann).id(), false)));
+            each.does(
+                    new DrawCommand.EnterDraw(each.criteria(tuesday, anyIn("")).with(party), List.of()));
         }
         campus.draws();
         assertThat(campus.causes()).contains(Cause.DRAW_PARTY_WON);
@@ -225,7 +226,7 @@ class DisplacedRequestsTest {
         opens("2026-03-03");
 
         assertThat(List.of(ann, ben))
-                .extracting(each -> each.standing().history().drawPriority())
+                .extracting(each -> each.details().history().drawPriority())
                 .containsOnly(priority);
     }
 
@@ -233,34 +234,34 @@ class DisplacedRequestsTest {
     void undoSpendsAReturnedPriorityAgain() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         User user = library.state.user(ann.id()).orElseThrow();
-        library.state.restore(user.with(user.standing().history().with(new DrawPriority(3, 0, List.of()))));
-        ann.enters(tuesday, anyIn(""));
+        library.state.restore(user.with(user.details().history().with(new DrawPriority(3, 0, List.of()))));
+        ann.entersDraw(tuesday, anyIn(""));
         campus.draws();
         opens("2026-03-03", OpenSpan.of(480, 960));
         Reservation cancelled = accepted(ann.cancels(campus.open(ann).getFirst()));
-        assertThat(ann.standing().history().drawLosses()).isEqualTo(3);
+        assertThat(ann.details().history().drawLosses()).isEqualTo(3);
 
         accepted(ann.undoes(cancelled));
 
-        assertThat(ann.standing().history().drawLosses()).isZero();
+        assertThat(ann.details().history().drawLosses()).isZero();
     }
 
     @Test
     void undoKeepsLossesThatCameAfterThePriorityWasReturned() {
         var stay = new ReservationId(1);
-        DrawPriority returned = new DrawPriority(3, 0, List.of()).spentOn(stay).returned(stay, true);
+        DrawPriority returned = new DrawPriority(3, 0, List.of()).spentOn(stay).refunded(stay, true);
 
-        DrawPriority resumed = returned.plusLoss().resumed(stay);
+        DrawPriority resumed = returned.withLoss().spentAgain(stay);
 
         assertThat(resumed.losses()).isOne();
-        assertThat(resumed.returned(stay, false)).isEqualTo(new DrawPriority(4, 0, List.of()));
+        assertThat(resumed.refunded(stay, false)).isEqualTo(new DrawPriority(4, 0, List.of()));
     }
 
     @Test
     void entryForAClosedSeatEndsWhenItsDayCloses() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         campus.changes(Campus.DOCTORAL_DESK, SeatChanges.closed(tuesday, "Repairs"));
-        ann.enters(tuesday, anyIn("Doctoral"));
+        ann.entersDraw(tuesday, anyIn("Doctoral"));
         assertThat(entry().isActive()).isTrue();
 
         opens("2026-03-03");
@@ -271,7 +272,7 @@ class DisplacedRequestsTest {
     @Test
     void entryThatIsCutAtMidnightIsDrawnWithItsFirstDay() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        ann.enters(campus.from("2026-03-03 22:00", "02:00"), anyIn(""));
+        ann.entersDraw(campus.from("2026-03-03 22:00", "02:00"), anyIn(""));
 
         opens("2026-03-04");
 
@@ -297,8 +298,8 @@ class DisplacedRequestsTest {
         Slot morning = campus.from("09:00", "12:00");
         Reservation taken = accepted(ben.reserves(Campus.ROOM, morning));
         accepted(cem.reserves(Campus.OTHER_ROOM, morning));
-        ann.does(new SeatCommand.ReserveAny(
-                ann.wish(morning, anyIn("Rooms")).with(new PartyWish(6, List.of())), 1, true));
+        ann.does(new LibraryCommand.ReserveAny(
+                ann.criteria(morning, anyIn("Rooms")).with(new PartyRequest(6, List.of())), 1, true));
         accepted(ben.cancels(taken));
         assertThat(library.state.offersOf(Campus.ROOM)).hasSize(1);
 
@@ -361,21 +362,21 @@ class DisplacedRequestsTest {
     void resumedEntrySkipsADayThatClosedWhileItWasStopped() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         accepted(ann.reserves(Campus.DESK, campus.from("09:00", "12:00")));
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")), List.of(DayOfWeek.values())));
         campus.waitsUntil("09:30");
         assertThat(entry().isActive()).isFalse();
         opens("2026-03-03");
 
         campus.passes(ann, true, "09:00");
 
-        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
+        assertThat(entry().criteria().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
     }
 
     @Test
     void stoppedEntryDoesNotResumeInAnotherTimeZone() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         accepted(ann.reserves(Campus.DESK, campus.from("09:00", "12:00")));
-        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+        ann.does(new DrawCommand.EnterDraw(ann.criteria(tuesday, anyIn("")), List.of(DayOfWeek.values())));
         campus.waitsUntil("09:30");
         assertThat(entry().isActive()).isFalse();
 
@@ -391,7 +392,7 @@ class DisplacedRequestsTest {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', no_shows_max: 1}");
         library.waitUntil(Instant.parse("2026-03-02T23:30:00Z"));
         var wednesdayMorning = new Slot(Instant.parse("2026-03-03T23:00:00Z"), campus.at("2026-03-04 " + end));
-        ann.enters(wednesdayMorning, anyIn(""));
+        ann.entersDraw(wednesdayMorning, anyIn(""));
 
         setsTimeZone("America/New_York");
         library.waitUntil(wednesdayMorning.start());
@@ -400,14 +401,14 @@ class DisplacedRequestsTest {
         campus.waitsUntil(wednesdayMorning.start().plus(Duration.ofHours(1)));
 
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
     void withdrawnOfferIsAnnouncedAlthoughItsUserHasJoinedAgain() {
         campus.sets("{hold_minutes: 30}");
         Reservation taken = accepted(ben.reserves(DOCTORAL_DESK, tuesday));
-        var join = new SeatCommand.JoinWaitlist(
+        var join = new LibraryCommand.JoinWaitlist(
                 ann.id(),
                 Optional.empty(),
                 "Main",
@@ -419,7 +420,7 @@ class DisplacedRequestsTest {
         assertThat(ann.does(join)).isInstanceOf(Outcome.WaitlistJoined.class);
         int before = library.events.size();
 
-        accepted(library.does(new SeatCommand.Reserve(cem.id(), DOCTORAL_DESK, tuesday, false)));
+        accepted(library.does(new LibraryCommand.Reserve(cem.id(), DOCTORAL_DESK, tuesday, false)));
 
         var entry = new OutboxEntry(
                 new LogPosition(1, 1),
@@ -432,9 +433,9 @@ class DisplacedRequestsTest {
     }
 
     private void setsTimeZone(String name) {
-        var zone = new SeatCommand.UsualHours(TimeZones.table(name, library.now()), new TreeMap<>());
-        library.does(
-                new SeatCommand.SetOpeningHours(Scope.ALL, Optional.of(zone), new TreeMap<>(), new TreeSet<>(), false));
+        var zone = new LibraryCommand.UsualHours(TimeZones.offsetTable(name, library.now()), new TreeMap<>());
+        library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.of(zone), new TreeMap<>(), new TreeSet<>(), false));
     }
 
     private DrawEntry entry() {
@@ -444,6 +445,6 @@ class DisplacedRequestsTest {
 
     private void opens(String day, OpenSpan... open) {
         var days = new TreeMap<>(Map.of(LocalDate.parse(day), new SpecialDay(List.of(open), "Staff meeting")));
-        library.does(new SeatCommand.SetOpeningHours(Scope.ALL, Optional.empty(), days, new TreeSet<>(), true));
+        library.does(new LibraryCommand.SetOpeningHours(Scope.ALL, Optional.empty(), days, new TreeSet<>(), true));
     }
 }

@@ -9,17 +9,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.SeatCommand.WhenReserved;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LibraryCommand.WhenReserved;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ class DisplacementTest {
     private final Student ann = campus.ann;
 
     private Outcome change(SeatChange change, WhenReserved reserved) {
-        return library.does(new SeatCommand.ChangeSeat(DESK, change, reserved));
+        return library.does(new LibraryCommand.ChangeSeat(DESK, change, reserved));
     }
 
     private Outcome close(String from, String until, WhenReserved reserved) {
@@ -48,7 +48,8 @@ class DisplacementTest {
     private Outcome openToday(Scope place, int fromHour, int untilHour) {
         var day = new SpecialDay(List.of(new OpenSpan(60 * fromHour, 60 * untilHour)), "");
         var special = new TreeMap<>(Map.of(LocalDate.parse("2026-03-02"), day));
-        return library.does(new SeatCommand.SetOpeningHours(place, Optional.empty(), special, new TreeSet<>(), true));
+        return library.does(
+                new LibraryCommand.SetOpeningHours(place, Optional.empty(), special, new TreeSet<>(), true));
     }
 
     private Reservation latest(Reservation first) {
@@ -63,7 +64,7 @@ class DisplacementTest {
 
     private List<Slot> closures() {
         return library.state.seat(DESK).orElseThrow().details().closings().stream()
-                .map(SeatDetails.Closing::slot)
+                .map(SeatDetails.Closure::slot)
                 .toList();
     }
 
@@ -78,7 +79,7 @@ class DisplacementTest {
     @Test
     void seatedUserIsMovedOnlyIfLessThanFifteenMinutesRemain() {
         Reservation stay = accepted(ann.sitsDown(DESK, campus.at("18:00")));
-        library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
+        library.does(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
         close("08:15", "09:00", WhenReserved.MOVE);
         assertHas(stay, DESK, "08:00", "08:15", Status.CHECKED_IN);
         close("08:14", "09:00", WhenReserved.MOVE);
@@ -88,7 +89,7 @@ class DisplacementTest {
     @Test
     void futureReservationIsMovedRatherThanShortened() {
         Reservation made = accepted(ann.reserves(DESK, campus.from("10:00", "18:00")));
-        library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
+        library.does(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
         close("17:00", "18:00", WhenReserved.MOVE);
         assertHas(made, new SeatId(10), "10:00", "18:00", Status.CONFIRMED);
         assertThat(latest(made).details().interrupted()).isFalse();
@@ -119,8 +120,8 @@ class DisplacementTest {
         Reservation made = accepted(ann.reserves(DESK, campus.from("10:00", "18:00")));
         SeatChange move = SeatChange.builder().area("Groups").build();
         refused(Refusal.SEAT_HAS_RESERVATIONS, change(move, WhenReserved.REFUSE));
-        var row = new SeatCommand.SeatRow(Optional.of(DESK), "Main", "Silent", move);
-        refused(Refusal.SEAT_HAS_RESERVATIONS, library.does(new SeatCommand.ImportSeats(List.of(row))));
+        var row = new LibraryCommand.SeatRow(Optional.of(DESK), "Main", "Silent", move);
+        refused(Refusal.SEAT_HAS_RESERVATIONS, library.does(new LibraryCommand.ImportSeats(List.of(row))));
         change(move, WhenReserved.CANCEL);
         assertHas(made, DESK, "10:00", "12:00", Status.CONFIRMED);
     }
@@ -143,7 +144,7 @@ class DisplacementTest {
         campus.waitsUntil("08:30");
         accepted(ann.moves(first, DESK));
         campus.waitsUntil("09:00");
-        change(Library.closed(true), WhenReserved.MOVE);
+        change(Library.maintenance(true), WhenReserved.MOVE);
         accepted(ann.sitsDown(TABLE, campus.at("12:00")));
         assertThat(ann.reserves(TABLE, campus.from("14:00", "15:00"))).isInstanceOf(Outcome.Rejected.class);
     }
@@ -157,7 +158,7 @@ class DisplacementTest {
         accepted(ann.reserves(TABLE, campus.from("12:00", "14:00")));
         Reservation moved = accepted(ann.moves(made, OTHER_DESK));
         assertThat(moved.details().interrupted()).isTrue();
-        var later = new SeatCommand.Move(
+        var later = new LibraryCommand.Move(
                 moved.id(), OTHER_DESK, Optional.empty(), Optional.of(campus.from("15:00", "20:00")));
         assertThat(ann.does(later)).isInstanceOf(Outcome.Rejected.class);
     }
@@ -175,20 +176,20 @@ class DisplacementTest {
         campus.waitsUntil("09:00");
         change(
                 SeatChange.builder()
-                        .closing(SeatDetails.Closing.removalOf(campus.at("14:00")))
+                        .closing(SeatDetails.Closure.removalOf(campus.at("14:00")))
                         .build(),
                 WhenReserved.REFUSE);
         assertThat(closures()).containsExactly(campus.from("16:00", "17:00"));
-        change(SeatChange.builder().closing(SeatDetails.Closing.NONE).build(), WhenReserved.REFUSE);
+        change(SeatChange.builder().closing(SeatDetails.Closure.NONE).build(), WhenReserved.REFUSE);
         assertThat(closures()).isEmpty();
     }
 
     @Test
     void seatHasALimitedNumberOfClosures() {
-        for (int hour = 0; hour < ClosingRules.CLOSURES_MAX; hour++) {
+        for (int hour = 0; hour < SeatChangeRules.CLOSURES_MAX; hour++) {
             change(SeatChanges.closed(Library.hours(hour, hour + 1), ""), WhenReserved.REFUSE);
         }
         assertThat(change(SeatChanges.closed(Library.hours(90, 91), ""), WhenReserved.REFUSE))
-                .isEqualTo(Refusal.limitReached("seatClosuresMax", ClosingRules.CLOSURES_MAX));
+                .isEqualTo(Refusal.limitReached("seatClosuresMax", SeatChangeRules.CLOSURES_MAX));
     }
 }

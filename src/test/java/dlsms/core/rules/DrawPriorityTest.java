@@ -4,14 +4,14 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.anyIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.DrawPriority;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.Guest;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Slot;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,10 +57,10 @@ class DrawPriorityTest {
     @Test
     void shortenedWinThatWasUsedDoesNotReturnThePriority() {
         Reservation won = annWins();
-        library.does(new SeatCommand.ChangeSeat(
+        library.does(new LibraryCommand.ChangeSeat(
                 won.seat(),
                 SeatChanges.closed(campus.from("2026-03-03 17:00", "20:00"), "Repairs"),
-                SeatCommand.WhenReserved.CANCEL));
+                LibraryCommand.WhenReserved.CANCEL));
         campus.waitsUntil(tuesday.start());
         accepted(ann.checksIn(won));
         campus.waitsUntil("16:55");
@@ -78,7 +78,7 @@ class DrawPriorityTest {
             Guest next = Guest.invited(friends.get((at + 1) % friends.size()).id(), false);
             hasLost(host);
             host.does(new DrawCommand.EnterDraw(
-                    host.wish(tuesday, anyIn("")).with(new PartyWish(1, List.of(next))), List.of()));
+                    host.criteria(tuesday, anyIn("")).with(new PartyRequest(1, List.of(next))), List.of()));
         }
         campus.draws();
 
@@ -89,17 +89,17 @@ class DrawPriorityTest {
 
     private Reservation annWins() {
         hasLost(ann);
-        ann.enters(tuesday, anyIn(""));
+        ann.entersDraw(tuesday, anyIn(""));
         campus.draws();
         return campus.open(ann).getFirst();
     }
 
     private void hasLost(Student student) {
         User user = library.state.user(student.id()).orElseThrow();
-        library.state.restore(user.with(user.standing().history().with(new DrawPriority(LOSSES, 0, List.of()))));
+        library.state.restore(user.with(user.details().history().with(new DrawPriority(LOSSES, 0, List.of()))));
     }
 
     private static int losses(Student student) {
-        return student.standing().history().drawLosses();
+        return student.details().history().drawLosses();
     }
 }

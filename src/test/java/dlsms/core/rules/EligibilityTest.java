@@ -11,14 +11,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ class EligibilityTest {
     private final Slot afternoon = campus.from("14:00", "16:00");
 
     private Outcome joins(Student student, Optional<SeatId> seat, Slot time) {
-        return student.does(new SeatCommand.JoinWaitlist(
+        return student.does(new LibraryCommand.JoinWaitlist(
                 student.id(), seat, "Main", Optional.of(time.start()), Optional.of(time.end()), "Silent"));
     }
 
@@ -183,18 +183,18 @@ class EligibilityTest {
 
     @Test
     void staffCannotReserveOrWaitForAnErasedAccount() {
-        library.does(new SeatCommand.EraseUser(ann.id()));
+        library.does(new LibraryCommand.EraseUser(ann.id()));
         refused(Refusal.USER_UNKNOWN, library.reserve(1, 1, afternoon));
         refused(
                 Refusal.USER_UNKNOWN,
-                library.does(new SeatCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty())));
+                library.does(new LibraryCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty())));
     }
 
     @Test
     void openPartOfASlotCanBeReservedOnAShortDay() {
         campus.sets("{slots: '08:00-13:00, 13:00-18:00'}");
         var shortDay = new SpecialDay(List.of(new OpenSpan(10 * 60, 16 * 60)), "");
-        library.does(new SeatCommand.SetOpeningHours(
+        library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL,
                 Optional.empty(),
                 new TreeMap<>(Map.of(LocalDate.parse("2026-03-02"), shortDay)),

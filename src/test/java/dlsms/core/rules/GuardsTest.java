@@ -3,17 +3,17 @@ package dlsms.core.rules;
 import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -40,12 +40,12 @@ class GuardsTest {
     void accountCannotTakeAnotherAccountsId() {
         refused(
                 Refusal.STUDENT_ID_TAKEN,
-                library.does(new SeatCommand.ChangeUser(ann.id(), UserChange.NONE.studentId(Optional.of("Cem")))));
+                library.does(new LibraryCommand.ChangeUser(ann.id(), UserChange.NONE.studentId(Optional.of("Cem")))));
     }
 
     @Test
     void namesAreKeptNoLongerThanTheLimit() {
-        var command = new NamesCommand.KeepNames(Policy.DEFAULT.retentionDaysMax() + 1);
+        var command = new NameRetentionCommand.KeepNames(Policy.DEFAULT.retentionDaysMax() + 1);
 
         refused(Refusal.LIMIT_REACHED, library.does(Actor.SYSTEM, command));
     }
@@ -53,8 +53,8 @@ class GuardsTest {
     @Test
     void moveDoesNotAnswerAReportThatTheSeatIsEmpty() {
         campus.sets("{presence: 'code'}");
-        Reservation own = accepted(
-                ann.does(new SeatCommand.SitDown(ann.id(), Campus.TABLE, campus.at("12:00"), Optional.of(Proof.CODE))));
+        Reservation own = accepted(ann.does(
+                new LibraryCommand.SitDown(ann.id(), Campus.TABLE, campus.at("12:00"), Optional.of(Proof.CODE))));
         campus.waitsUntil("09:00");
         accepted(ben.does(new PresenceCommand.ReportEmpty(Campus.TABLE, Optional.of(Proof.CODE))));
 

@@ -5,19 +5,19 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +32,8 @@ class HeldOfferTest {
 
     @BeforeEach
     void holdSeats() {
-        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
-        library.does(new SeatCommand.SetBookingRules(
+        library.does(new LibraryCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(new LibraryCommand.SetBookingRules(
                 Scope.ALL, new TreeMap<>(Map.of(BookingRule.HOLD_MINUTES, 10, BookingRule.OFFER_MINUTES, 60))));
     }
 
@@ -42,7 +42,7 @@ class HeldOfferTest {
     }
 
     private Outcome reserve(int user, Slot slot) {
-        return library.does(student(user), new SeatCommand.Reserve(new UserId(user), new SeatId(1), slot));
+        return library.does(student(user), new LibraryCommand.Reserve(new UserId(user), new SeatId(1), slot));
     }
 
     private void later(int minutes) {
@@ -66,8 +66,8 @@ class HeldOfferTest {
     }
 
     private void close(boolean closed) {
-        var change = Library.closed(closed);
-        library.does(new SeatCommand.ChangeSeat(new SeatId(1), change, SeatCommand.WhenReserved.REFUSE));
+        var change = Library.maintenance(closed);
+        library.does(new LibraryCommand.ChangeSeat(new SeatId(1), change, LibraryCommand.WhenReserved.REFUSE));
     }
 
     @Test
@@ -75,8 +75,9 @@ class HeldOfferTest {
         library.waits(2, 1);
         free(hours(1, 3));
         assertThat(reserve(3, hours(2, 4)))
-                .isEqualTo(
-                        Refusal.OFFERED.rejected(hours(1, 3)).from(library.now().plus(Duration.ofMinutes(10))));
+                .isEqualTo(Refusal.OFFERED
+                        .rejected(hours(1, 3))
+                        .retryableFrom(library.now().plus(Duration.ofMinutes(10))));
         assertThat(reserve(3, hours(3, 4))).isInstanceOf(Outcome.Reserved.class);
         assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
     }
@@ -87,15 +88,15 @@ class HeldOfferTest {
         var before = library.state.timetable();
         free(hours(1, 3));
         SeatSchedule seat = library.state.timetable().changedSince(before).getFirst();
-        assertThat(seat.offered()).containsExactly(hours(1, 3));
+        assertThat(seat.heldPeriods()).containsExactly(hours(1, 3));
         assertThat(seat.isTaken(hours(2, 4))).isTrue();
         assertThat(seat.isTaken(hours(3, 4))).isFalse();
         assertThat(seat.nextFree(hours(0, 2))).isEqualTo(hour(3));
-        assertThat(seat.held(hour(2)).unchanged()).isEqualTo(hours(1, 3));
-        assertThat(seat.held(hour(0)).unchanged().end()).isEqualTo(hour(1));
+        assertThat(seat.occupancyAt(hour(2)).period()).isEqualTo(hours(1, 3));
+        assertThat(seat.occupancyAt(hour(0)).period().end()).isEqualTo(hour(1));
 
         later(10);
-        assertThat(library.state.schedule(seat.seat().id()).orElseThrow().offered())
+        assertThat(library.state.schedule(seat.seat().id()).orElseThrow().heldPeriods())
                 .isEmpty();
     }
 
@@ -107,7 +108,7 @@ class HeldOfferTest {
         library.later(Duration.ofMinutes(10)); // the hold has expired, but no tick has run yet
         assertThat(reserve(1, hours(1, 3))).isInstanceOf(Outcome.Rejected.class);
         library.tick();
-        assertThat(library.told()).containsExactly(first.id(), second.id());
+        assertThat(library.notifiedEntries()).containsExactly(first.id(), second.id());
         assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Rejected.class);
         later(10);
         assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
@@ -119,7 +120,7 @@ class HeldOfferTest {
         WaitlistEntry next = library.waits(3, 1);
         free(hours(1, 4));
         reserve(2, hours(1, 2));
-        assertThat(library.told()).endsWith(next.id());
+        assertThat(library.notifiedEntries()).endsWith(next.id());
         assertThat(library.state.waitlistEntry(next.id()).flatMap(WaitlistEntry::offer))
                 .map(Offer::slot)
                 .contains(hours(2, 4));
@@ -130,7 +131,7 @@ class HeldOfferTest {
         var before = ((Outcome.Reserved) reserve(2, hours(0, 1))).reservation();
         WaitlistEntry told = library.waits(2, 1);
         free(hours(1, 3));
-        library.does(student(2), new SeatCommand.ChangeEnd(before.id(), hour(3)));
+        library.does(student(2), new LibraryCommand.ChangeEnd(before.id(), hour(3)));
         assertThat(library.state.waitlistEntry(told.id()).flatMap(WaitlistEntry::offer))
                 .isEmpty();
     }
@@ -140,18 +141,18 @@ class HeldOfferTest {
         WaitlistEntry first = library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         free(hours(1, 3));
-        library.does(student(2), new SeatCommand.LeaveWaitlist(first.id()));
-        assertThat(library.told()).containsExactly(first.id(), second.id());
+        library.does(student(2), new LibraryCommand.LeaveWaitlist(first.id()));
+        assertThat(library.notifiedEntries()).containsExactly(first.id(), second.id());
         assertThat(reserve(3, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
     void blockedUserIsSkipped() {
-        library.does(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.blocked(Optional.of(true))));
+        library.does(new LibraryCommand.ChangeUser(new UserId(2), UserChange.NONE.blocked(Optional.of(true))));
         library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         free(hours(1, 3));
-        assertThat(library.told()).containsExactly(second.id());
+        assertThat(library.notifiedEntries()).containsExactly(second.id());
     }
 
     @Test
@@ -165,10 +166,10 @@ class HeldOfferTest {
     void queuePositionIsReported() {
         WaitlistEntry first = library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
-        assertThat(library.state.placeInQueue(first, 1_000)).isEqualTo(1);
-        assertThat(library.state.placeInQueue(second, 1_000)).isEqualTo(2);
-        assertThat(library.state.placeInQueue(second, 1)).isEqualTo(1);
+        assertThat(library.state.positionInQueue(first, 1_000)).isEqualTo(1);
+        assertThat(library.state.positionInQueue(second, 1_000)).isEqualTo(2);
+        assertThat(library.state.positionInQueue(second, 1)).isEqualTo(1);
         free(new Slot(hour(1), hour(2)));
-        assertThat(library.state.placeInQueue(second, 1_000)).isEqualTo(1);
+        assertThat(library.state.positionInQueue(second, 1_000)).isEqualTo(1);
     }
 }

@@ -2,13 +2,13 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.Retention;
+import dlsms.core.model.Actor;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Retention;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,16 +20,16 @@ class HistoryTest {
     private final Library library = Library.open();
 
     private Outcome keep(int days) {
-        return library.does(new SeatCommand.SetRetention(days));
+        return library.does(new LibraryCommand.SetRetention(days));
     }
 
     private List<Integer> drop() {
         int before = library.events.size();
-        assertThat(library.does(Actor.SYSTEM, new SeatCommand.DropHistory())).isEqualTo(new Outcome.Done());
+        assertThat(library.does(Actor.SYSTEM, new LibraryCommand.DropHistory())).isEqualTo(new Outcome.Done());
         return library.events.stream()
                 .skip(before)
-                .filter(SeatEvent.HistoryDropped.class::isInstance)
-                .flatMap(event -> ((SeatEvent.HistoryDropped) event).reservations().stream())
+                .filter(LibraryEvent.HistoryDropped.class::isInstance)
+                .flatMap(event -> ((LibraryEvent.HistoryDropped) event).reservations().stream())
                 .map(reservation -> reservation.id().value())
                 .toList();
     }
@@ -45,7 +45,7 @@ class HistoryTest {
         cancelled(1, 2);
         library.later(Duration.ofDays(3_000));
         assertThat(drop()).isEmpty();
-        assertThat(library.state.retention()).isEqualTo(Retention.FOR_EVER);
+        assertThat(library.state.retention()).isEqualTo(Retention.FOREVER);
     }
 
     @Test
@@ -73,40 +73,40 @@ class HistoryTest {
         library.tick();
         assertThat(library.status(open)).contains(Reservation.Status.NO_SHOW);
         assertThat(drop()).containsExactly(1, 2);
-        assertThat(library.state.retention().next()).isEqualTo(3);
+        assertThat(library.state.retention().oldestKept()).isEqualTo(3);
     }
 
     @Test
     void completedReservationIsDeletedEvenIfStillInMemory() {
-        var slow = Library.open(Limits.forgetting(0));
-        slow.does(new SeatCommand.SetRetention(1));
+        var slow = Library.open(Limits.evicting(0));
+        slow.does(new LibraryCommand.SetRetention(1));
         Reservation used = slow.reserved(1, 1, Library.hours(0, 1));
         slow.checkIn(used);
         slow.waitUntil(Library.hour(26));
         slow.tick();
-        assertThat(slow.state.liveReservations()).isEqualTo(1);
-        slow.does(new SeatCommand.DropHistory());
-        assertThat(slow.state.liveReservations()).isZero();
+        assertThat(slow.state.liveReservationCount()).isEqualTo(1);
+        slow.does(new LibraryCommand.DropHistory());
+        assertThat(slow.state.liveReservationCount()).isZero();
         assertThat(slow.status(used)).isEmpty();
     }
 
     @Test
     void deletionsPerLogEntryAreLimited() {
-        var small = Library.open(Limits.forgetting(9)); // this policy has droppedPerEntryMax = 2
+        var small = Library.open(Limits.evicting(9)); // this policy has droppedPerEntryMax = 2
         IntStream.range(0, 5).forEach(i -> small.cancel(small.reserved(1, 1, Library.hours(i, i + 1))));
-        small.does(new SeatCommand.SetRetention(1));
+        small.does(new LibraryCommand.SetRetention(1));
         small.later(Duration.ofDays(9));
         for (int next : List.of(3, 5, 6, 6)) {
-            small.does(new SeatCommand.DropHistory());
-            assertThat(small.state.retention().next()).isEqualTo(next);
+            small.does(new LibraryCommand.DropHistory());
+            assertThat(small.state.retention().oldestKept()).isEqualTo(next);
         }
     }
 
     @Test
     void onlyStaffCanSetRetentionAndOnlyWithinLimits() {
-        assertThat(library.does(Library.student(1), new SeatCommand.SetRetention(1)))
+        assertThat(library.does(Library.student(1), new LibraryCommand.SetRetention(1)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(library.does(Library.student(1), new SeatCommand.DropHistory()))
+        assertThat(library.does(Library.student(1), new LibraryCommand.DropHistory()))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(keep(-1)).isEqualTo(Refusal.limitReached("retentionDaysMax", 36_500));
         assertThat(keep(36_501)).isEqualTo(Refusal.limitReached("retentionDaysMax", 36_500));

@@ -4,7 +4,7 @@ import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Reservation;
+import dlsms.core.model.Reservation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +48,7 @@ class LateGateReportsTest {
         campus.waitsUntil("12:06");
         campus.passes(ben, false, "09:35");
         campus.waitsUntil("12:30");
-        assertThat(ben.standing().pausedUntil()).isPresent();
+        assertThat(ben.details().pausedUntil()).isPresent();
         if (hasLeftSince) {
             campus.waitsUntil("14:00");
             campus.passes(ben, false, "14:00");
@@ -56,18 +56,18 @@ class LateGateReportsTest {
 
         campus.passes(ben, true, "11:45");
 
-        assertThat(ben.standing().pausedUntil()).isEmpty();
+        assertThat(ben.details().pausedUntil()).isEmpty();
     }
 
     @Test
     void entryBeforeTheStartLiftsNoPenaltyForLeavingLater() {
         passes(false, "10:00");
         passes(true, "11:00");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
 
         campus.passes(ann, true, "08:30");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -77,7 +77,7 @@ class LateGateReportsTest {
 
         campus.passes(ann, true, "10:10");
 
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
         assertThat(campus.open(ann)).singleElement().satisfies(again -> {
             assertThat(again.stayId()).isEqualTo(desk.id());
             assertThat(again.slot()).isEqualTo(campus.from("10:40", "17:00"));
@@ -96,7 +96,7 @@ class LateGateReportsTest {
 
         campus.waitsUntil("11:30");
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -119,7 +119,7 @@ class LateGateReportsTest {
 
         campus.passes(ann, true, "10:10");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     private void passes(boolean enters, String time) {

@@ -7,23 +7,23 @@ import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.Request;
 import dlsms.core.lot.RandomTickets;
 import dlsms.core.lot.Ticket;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.FrozenList;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.command.AllocationCommand.Apply;
-import dlsms.core.seat.command.AllocationCommand.EnterNumber;
-import dlsms.core.seat.command.AllocationCommand.Withdraw;
-import dlsms.core.seat.command.ImportLoans;
-import dlsms.core.seat.command.LendingCommand;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.Cause;
+import dlsms.core.model.FrozenTicketList;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.AllocationCommand.Apply;
+import dlsms.core.model.command.AllocationCommand.EnterNumber;
+import dlsms.core.model.command.AllocationCommand.Withdraw;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.command.LendingCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
 import dlsms.engine.hash.Sha256;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,27 +47,27 @@ import net.jqwik.api.Property;
  */
 class LendingProperties {
 
-    /** The event causes that lending commands must cover. {@link SeatProperties} covers all other causes. */
+    /** The event causes that lending commands must cover. {@link LibraryProperties} covers all other causes. */
     static final Set<Cause> CAUSES = EnumSet.range(Cause.LOAN_PLACE_ADDED, Cause.APPLICATION_FORGOTTEN);
 
     private static final int STEPS = 300;
 
     @Property(tries = 100)
     void noPlaceIsLentTwiceAndNobodyIsMovedToAWorsePlace(@ForAll long seed) {
-        var walk = new LendingWalk(seed);
-        Library library = walk.term.library;
-        library.watch(event -> event.changed().ifPresent(changed -> check(changed, library.state.loans())));
+        var walk = new LendingSimulation(seed);
+        Library library = walk.fixture.library;
+        library.setListener(event -> event.changed().ifPresent(changed -> check(changed, library.state.loans())));
         for (int step = 0; step < STEPS; step++) {
             walk.step();
-            walk.term.book().places().forEach(place -> check(library, place));
-            walk.term.book().recentAllocations().forEach(allocation -> check(library, allocation));
+            walk.fixture.book().places().forEach(place -> check(library, place));
+            walk.fixture.book().recentAllocations().forEach(allocation -> check(library, allocation));
         }
-        walk.term.later(Duration.ofDays(2_000));
-        assertThat(walk.term.book().applications()).isEmpty();
-        assertThat(walk.term.book().loans()).allMatch(loan -> loan.key().isOut());
+        walk.fixture.advance(Duration.ofDays(2_000));
+        assertThat(walk.fixture.book().applications()).isEmpty();
+        assertThat(walk.fixture.book().loans()).allMatch(loan -> loan.key().isOut());
     }
 
-    private static void check(SeatEvent.Changed changed, LoanBook book) {
+    private static void check(LibraryEvent.Changed changed, LoanBook book) {
         if (changed.before().orElse(null) instanceof Application before
                 && changed.cause() != Cause.APPLICATION_FORGOTTEN) {
             assertThat(book.applications()).as("the event begins at the state").contains(before);
@@ -95,7 +95,7 @@ class LendingProperties {
         var future = new Slot(library.now(), Instant.MAX);
         List<Slot> times = all.stream()
                 .filter(loan -> !loan.isOver(library.now()))
-                .map(loan -> future.within(loan.term().slot()))
+                .map(loan -> future.intersection(loan.term().slot()))
                 .toList();
         assertThat(place.outOfOrder() && !times.isEmpty()).isFalse();
         for (Slot time : times) {
@@ -115,7 +115,7 @@ class LendingProperties {
                 .draw()
                 .freeze()
                 .ifPresent(freeze -> assertThat(freeze.sha256())
-                        .isEqualTo(Sha256.hex(FrozenList.text(
+                        .isEqualTo(Sha256.hex(FrozenTicketList.text(
                                 allocation,
                                 book.placesOf(allocation),
                                 all.stream().map(Application::ticket).toList()))));
@@ -126,7 +126,7 @@ class LendingProperties {
                 .filter(Application::hasPlace)
                 .map(each -> each.award().place())
                 .toList();
-        assertThat(taken).doesNotHaveDuplicates().allMatch(place -> allocation.holds(place, library.now()));
+        assertThat(taken).doesNotHaveDuplicates().allMatch(place -> allocation.holdsPlace(place, library.now()));
         assertThat(book.loans().stream()
                         .filter(loan -> loan.allocation() == allocation.number() && !loan.isOver(library.now()))
                         .map(loan -> loan.user() + " at " + loan.place()))
@@ -135,22 +135,22 @@ class LendingProperties {
                         .map(each -> each.user() + " at " + each.award().place())
                         .toList());
         if (allocation.isDrawn()
-                && allocation.makesOffers(library.now())
+                && allocation.canMakeOffers(library.now())
                 && all.stream().allMatch(each -> each.award().answerBy().isEmpty())) {
             assertThat(all.stream()
                             .filter(each -> !each.hasLeft() && !each.award().kept())
                             .flatMap(each -> betterWishes(each).stream()))
                     .as("nobody waits for a free place")
-                    .allMatch(wish -> taken.contains(wish) || !allocation.holds(wish, library.now()));
+                    .allMatch(wish -> taken.contains(wish) || !allocation.holdsPlace(wish, library.now()));
         }
     }
 
     @Property(tries = 20)
     void restartAndEncodingRoundTripDoNotChangeResults(@ForAll long seed) {
-        var walk = new LendingWalk(seed);
-        Library library = walk.term.library;
+        var walk = new LendingSimulation(seed);
+        Library library = walk.fixture.library;
         for (int step = 0; step < STEPS; step++) {
-            Library restarted = library.restarted(LendingWalk.POLICY);
+            Library restarted = library.restarted(LendingSimulation.POLICY);
             int before = library.events.size();
             Request request = walk.step();
             Request decoded = CommandCodec.decode(CommandCodec.encode(request));
@@ -160,7 +160,7 @@ class LendingProperties {
             assertThat(restarted.events).isEqualTo(library.events.subList(before, library.events.size()));
             assertThat(restarted.state.hash()).isEqualTo(library.state.hash());
             assertThat(restarted.state.nextDue()).isEqualTo(library.state.nextDue());
-            Stream.concat(walk.term.book().all(), library.state.seats().stream())
+            Stream.concat(walk.fixture.book().all(), library.state.seats().stream())
                     .forEach(record -> assertThat(RecordCodec.decode(RecordCodec.encodeAny(record)))
                             .isEqualTo(record));
         }
@@ -173,14 +173,14 @@ class LendingProperties {
     void placementDoesNotDependOnWhenUsersApply(@ForAll long seed) {
         var dice = new Random(seed);
         var tickets = new TreeMap<Integer, Ticket>();
-        dice.ints(dice.nextInt(1, 20), 1, Term.STUDENTS + 1)
+        dice.ints(dice.nextInt(1, 20), 1, LendingFixture.STUDENTS + 1)
                 .forEach(student -> tickets.put(student, RandomTickets.of(dice, List.of(1, 2, 3))));
         String number = Sha256.hex("number " + seed);
         assertThat(drawn(tickets, number, dice)).isEqualTo(drawn(tickets, number, dice));
     }
 
     private static List<Object> drawn(SortedMap<Integer, Ticket> tickets, String number, Random dice) {
-        var term = new Term();
+        var term = new LendingFixture();
         term.announce(1, 2, 3);
         var students = new ArrayList<>(tickets.keySet());
         Collections.shuffle(students, dice);
@@ -190,22 +190,23 @@ class LendingProperties {
                 Stream.of(1, 2, 3).forEach(each -> term.setGroup(each, "PhD"));
             }
             Ticket ticket = tickets.get(student);
-            term.later(Duration.ofMinutes(dice.nextInt(150)));
+            term.advance(Duration.ofMinutes(dice.nextInt(150)));
             term.by(student, new Apply(1, ticket.code(), List.of(dice.nextInt(1, 4)), true));
             if (dice.nextBoolean()) {
                 term.by(student, new Withdraw(1));
             }
             term.by(student, new Apply(1, ticket.code(), ticket.wishes(), ticket.anyOther()));
         }
-        term.later(Term.DAY.multipliedBy(2));
-        Stream.of(Term.DANA, Term.ELI).forEach(staff -> term.library.does(staff, new EnterNumber(1, number, false)));
-        assertThat(term.line().toString()).contains("OFFERED");
+        term.advance(LendingFixture.DAY.multipliedBy(2));
+        Stream.of(LendingFixture.DANA, LendingFixture.ELI)
+                .forEach(staff -> term.library.does(staff, new EnterNumber(1, number, false)));
+        assertThat(term.queue().toString()).contains("OFFERED");
         return List.of(
                 term.allocation().draw().freeze().orElseThrow().sha256(),
-                term.line(),
+                term.queue(),
                 term.book()
                         .applications(1)
-                        .inOrder(number)
+                        .inDrawOrder(number)
                         .map(Application::user)
                         .toList());
     }
@@ -215,14 +216,15 @@ class LendingProperties {
         var causes = EnumSet.noneOf(Cause.class);
         var commands = new HashSet<Class<?>>();
         for (int seed = 0; seed < 60; seed++) {
-            var walk = new LendingWalk(seed);
+            var walk = new LendingSimulation(seed);
             for (int step = 0; step < STEPS; step++) {
                 if (walk.step().command() instanceof LendingCommand command) {
-                    assertThat(command.since()).isEqualTo(command instanceof ImportLoans ? Level.THREE : Level.TWO);
+                    assertThat(command.requiredLevel())
+                            .isEqualTo(command instanceof ImportLoans ? Level.THREE : Level.TWO);
                     commands.add(command.getClass());
                 }
             }
-            walk.term.library.events.forEach(
+            walk.fixture.library.events.forEach(
                     event -> event.changed().ifPresent(changed -> causes.add(changed.cause())));
         }
         assertThat(causes).containsAll(CAUSES);

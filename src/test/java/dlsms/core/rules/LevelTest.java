@@ -2,18 +2,18 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.UpgradeHold;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Level;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 
 class LevelTest {
 
-    private final Library library = new Library(new SeatState(Policy.DEFAULT), Policy.DEFAULT);
+    private final Library library = new Library(new LibraryState(Policy.DEFAULT), Policy.DEFAULT);
 
     private Outcome raise(Actor actor, Level level, long asOf) {
-        return library.does(actor, new SeatCommand.RaiseLevel(level, asOf));
+        return library.does(actor, new LibraryCommand.RaiseLevel(level, asOf));
     }
 
     @Test
@@ -77,7 +77,7 @@ class LevelTest {
             String name = command.getClass().getSimpleName();
             Level since =
                     firstRelease.contains(name) ? Level.ZERO : thirdRelease.contains(name) ? Level.TWO : Level.ONE;
-            assertThat(command.since()).isEqualTo(since);
+            assertThat(command.requiredLevel()).isEqualTo(since);
         });
     }
 
@@ -98,7 +98,7 @@ class LevelTest {
                 Step.Kind.ACCEPT_TERMS,
                 Step.Kind.SET_LATEST_RULES);
         assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))
-                .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
+                .allSatisfy(command -> assertThat(command.requiredLevel()).isEqualTo(Level.TWO));
     }
 
     @Test
@@ -107,7 +107,7 @@ class LevelTest {
                         || kind == Step.Kind.REPORT_PROBLEM
                         || kind.compareTo(Step.Kind.ASSIGN_ROLE) >= 0
                         || kind == Step.Kind.SET_LATEST_RULES))
-                .extracting(SeatCommand::since)
+                .extracting(LibraryCommand::requiredLevel)
                 .containsOnly(Level.THREE);
     }
 
@@ -116,25 +116,25 @@ class LevelTest {
         for (BookingRule rule : BookingRule.values()) {
             var values = new TreeMap<BookingRule, Integer>();
             var texts = new TreeMap<BookingRule, String>();
-            rule.text().ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, rule.min()));
-            var set = new SeatCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
+            rule.textFormat().ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, rule.min()));
+            var set = new LibraryCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
             Level since = rule.compareTo(BookingRule.SLOTS) < 0
                     ? Level.ONE
                     : rule.compareTo(BookingRule.GAP_MINUTES) < 0
                             ? Level.TWO
                             : rule.compareTo(BookingRule.ROOM_QUESTION) <= 0 ? Level.THREE : Level.FOUR;
-            assertThat(set.since()).as("%s", rule).isEqualTo(since);
+            assertThat(set.requiredLevel()).as("%s", rule).isEqualTo(since);
         }
-        assertThat(startsEvery(60).since()).isEqualTo(Level.ONE);
-        assertThat(startsEvery(61).since()).isEqualTo(Level.TWO);
+        assertThat(startsEvery(60).requiredLevel()).isEqualTo(Level.ONE);
+        assertThat(startsEvery(61).requiredLevel()).isEqualTo(Level.TWO);
     }
 
-    private static SeatCommand startsEvery(int minutes) {
-        return new SeatCommand.SetBookingRules(
+    private static LibraryCommand startsEvery(int minutes) {
+        return new LibraryCommand.SetBookingRules(
                 Scope.ALL, new TreeMap<>(Map.of(BookingRule.START_STEP_MINUTES, minutes)));
     }
 
-    private static List<SeatCommand> commands(Predicate<Step.Kind> wanted) {
+    private static List<LibraryCommand> commands(Predicate<Step.Kind> wanted) {
         return Stream.of(Step.Kind.values())
                 .filter(wanted)
                 .map(kind -> SeatCommands.of(kind, Instant.EPOCH))
@@ -158,17 +158,17 @@ class LevelTest {
 
     @Test
     void latestUpgradeHoldOrReleaseWins() {
-        var held = UpgradeHold.of(5, new SeatEvent.OperationExecuted(UpgradeHold.HOLD, "n1"))
+        var held = UpgradeHold.of(5, new LibraryEvent.OperationExecuted(UpgradeHold.HOLD, "n1"))
                 .orElseThrow();
-        var released = UpgradeHold.of(9, new SeatEvent.OperationExecuted(UpgradeHold.RELEASE, "n1"))
+        var released = UpgradeHold.of(9, new LibraryEvent.OperationExecuted(UpgradeHold.RELEASE, "n1"))
                 .orElseThrow();
         assertThat(held).isEqualTo(new UpgradeHold(5, true));
         assertThat(held.newer(released)).isEqualTo(released);
         assertThat(released.newer(held)).isEqualTo(released);
-        assertThat(UpgradeHold.of(10, new SeatEvent.OperationExecuted("upgrade", "n1")))
+        assertThat(UpgradeHold.of(10, new LibraryEvent.OperationExecuted("upgrade", "n1")))
                 .isEmpty();
         for (UpgradeHold each : new UpgradeHold[] {UpgradeHold.NONE, held, released}) {
-            assertThat(UpgradeHold.decode(each.encoded())).isEqualTo(each);
+            assertThat(UpgradeHold.decode(each.encode())).isEqualTo(each);
         }
     }
 

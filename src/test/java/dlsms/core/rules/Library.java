@@ -1,25 +1,25 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.NamesEvent;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.Stay;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetentionEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Stay;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,31 +39,31 @@ import java.util.stream.Stream;
  */
 public final class Library {
 
-    /** The signature of {@link SeatRules#decide}, so that tests can substitute deliberately faulty rules. */
+    /** The signature of {@link LibraryRules#decide}, so that tests can substitute deliberately faulty rules. */
     public interface Rules {
-        Decision decide(SeatState state, Actor actor, Instant now, SeatCommand command);
+        Decision decide(LibraryState state, Actor actor, Instant now, LibraryCommand command);
     }
 
     /** A command that the library has processed, with its time and actor. */
-    record Asked(Instant time, Actor actor, SeatCommand command) {}
+    record RecordedCommand(Instant time, Actor actor, LibraryCommand command) {}
 
     public static final Instant MORNING = Instant.parse("2026-03-02T08:00:00Z");
     public static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "staff");
 
     /** The commands that {@link #open} applies. */
-    static final List<SeatCommand> SETUP = List.of(
-            new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT),
-            new SeatCommand.Register("S2", "Ben", "hash", Role.STUDENT),
-            new SeatCommand.AddSeat("Main", "Silent", true, false, false),
-            new SeatCommand.AddSeat("Main", "Silent", false, false, false));
+    static final List<LibraryCommand> SETUP = List.of(
+            new LibraryCommand.Register("S1", "Ann", "hash", Role.STUDENT),
+            new LibraryCommand.Register("S2", "Ben", "hash", Role.STUDENT),
+            new LibraryCommand.AddSeat("Main", "Silent", true, false, false),
+            new LibraryCommand.AddSeat("Main", "Silent", false, false, false));
 
-    public final SeatState state;
-    public final List<SeatEvent> events = new ArrayList<>();
-    final List<Asked> asked = new ArrayList<>();
-    private final TreeMap<ReservationId, Reservation> past = new TreeMap<>();
-    private final SeatRules correct;
+    public final LibraryState state;
+    public final List<LibraryEvent> events = new ArrayList<>();
+    final List<RecordedCommand> commands = new ArrayList<>();
+    private final TreeMap<ReservationId, Reservation> pastReservations = new TreeMap<>();
+    private final LibraryRules correctRules;
     private final Rules rules;
-    private Consumer<SeatEvent> watcher = event -> {};
+    private Consumer<LibraryEvent> listener = event -> {};
     private Instant now = MORNING;
 
     public Library(Policy policy) {
@@ -79,18 +79,18 @@ public final class Library {
      *
      * @param defect wraps the correct rules to inject the fault
      */
-    public Library(Policy policy, Level level, Function<SeatRules, Rules> defect) {
-        this.state = new SeatState(policy);
+    public Library(Policy policy, Level level, Function<LibraryRules, Rules> defect) {
+        this.state = new LibraryState(policy);
         state.restore(level);
-        this.correct = new SeatRules(policy, id -> Optional.ofNullable(past.get(id)));
-        this.rules = defect.apply(correct);
+        this.correctRules = new LibraryRules(policy, id -> Optional.ofNullable(pastReservations.get(id)));
+        this.rules = defect.apply(correctRules);
     }
 
     /** Creates a library from an existing state, whose policy may differ from the policy of the rules. */
-    public Library(SeatState state, Policy policy) {
+    public Library(LibraryState state, Policy policy) {
         this.state = state;
-        this.correct = new SeatRules(policy, id -> Optional.ofNullable(past.get(id)));
-        this.rules = correct::decide;
+        this.correctRules = new LibraryRules(policy, id -> Optional.ofNullable(pastReservations.get(id)));
+        this.rules = correctRules::decide;
     }
 
     /** Returns a new library with the same records, as after a restart. */
@@ -100,7 +100,7 @@ public final class Library {
         restarted.state.restore(state.lastIds());
         restarted.state.restore(state.retention());
         restarted.state.restore(state.upgradeHold());
-        restarted.state.outageEnded(state.outageEnd());
+        restarted.state.recordOutageEnd(state.outageEnd());
         restarted.state.restoreLastReservationBelowLevelThree(state.lastReservationBelowLevelThree());
         state.messages().progress().ifPresent(restarted.state.messages()::restore);
         state.messages().all().forEach(restarted.state.messages()::restore);
@@ -111,17 +111,17 @@ public final class Library {
 
     public void copyRecordsTo(Library other) {
         other.now = now;
-        other.past.putAll(past);
+        other.pastReservations.putAll(pastReservations);
         state.users().forEach(other.state::restore);
         state.seats().forEach(other.state::restore);
-        live().forEach(other.state::restore);
+        liveReservations().forEach(other.state::restore);
         waitlist().forEach(other.state::restore);
         state.rules().all().forEach(other.state::restore);
         state.calendars().all().forEach(other.state::restore);
         state.places().details().all().forEach(other.state::restore);
         state.loans().all().forEach(other.state::restore);
         state.draws().all().forEach(other.state::restore);
-        state.ownTexts().forEach(other.state::restore);
+        state.customTexts().forEach(other.state::restore);
         state.cluster().ifPresent(other.state::restore);
     }
 
@@ -145,59 +145,60 @@ public final class Library {
         return library;
     }
 
-    public Outcome does(SeatCommand command) {
+    public Outcome does(LibraryCommand command) {
         return does(STAFF, command);
     }
 
-    public Outcome does(Actor actor, SeatCommand command) {
-        asked.add(new Asked(now, actor, command));
-        state.forget(now).forEach(over -> past.put(over.id(), over));
-        return correct.apply(state, now, command, rules.decide(state, actor, now, command), this::apply)
+    public Outcome does(Actor actor, LibraryCommand command) {
+        commands.add(new RecordedCommand(now, actor, command));
+        state.evict(now).forEach(over -> pastReservations.put(over.id(), over));
+        return correctRules
+                .apply(state, now, command, rules.decide(state, actor, now, command), this::apply)
                 .outcome();
     }
 
-    private void apply(SeatEvent event) {
+    private void apply(LibraryEvent event) {
         events.add(event);
-        watcher.accept(event);
+        listener.accept(event);
         state.apply(event);
         reservationOf(event)
-                .filter(reservation -> !reservation.status().blocks())
-                .ifPresent(over -> past.put(over.id(), over));
-        if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
-            dropped.forEach(each -> past.remove(each.id()));
-        } else if (event instanceof NamesEvent.NamesDropped dropped) {
-            dropped.reservations().forEach(past::remove);
-        } else if (event instanceof SeatEvent.Changed changed
+                .filter(reservation -> !reservation.status().occupiesSeat())
+                .ifPresent(over -> pastReservations.put(over.id(), over));
+        if (event instanceof LibraryEvent.HistoryDropped(List<Reservation> dropped, int next)) {
+            dropped.forEach(each -> pastReservations.remove(each.id()));
+        } else if (event instanceof NameRetentionEvent.NamesDropped dropped) {
+            dropped.reservations().forEach(pastReservations::remove);
+        } else if (event instanceof LibraryEvent.Changed changed
                 && changed.after().isEmpty()
                 && changed.record() instanceof Reservation gone) {
-            past.remove(gone.id());
-        } else if (event instanceof SeatEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
+            pastReservations.remove(gone.id());
+        } else if (event instanceof LibraryEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
             int erased = changed.record().number();
-            past.replaceAll((id, each) -> each.user().value() == erased ? each.withoutRoomAnswer() : each);
+            pastReservations.replaceAll((id, each) -> each.user().value() == erased ? each.withoutRoomAnswer() : each);
         }
     }
 
     /** Returns a change that puts a seat into maintenance or takes it out. */
-    public static SeatChange closed(boolean closed) {
+    public static SeatChange maintenance(boolean closed) {
         return SeatChange.builder().maintenance(closed).build();
     }
 
     /** Sets a listener that receives each event before it is applied. */
-    public void watch(Consumer<SeatEvent> next) {
-        watcher = next;
+    public void setListener(Consumer<LibraryEvent> next) {
+        listener = next;
     }
 
     /** Returns all live and past reservations, sorted by id. */
     public List<Reservation> reservations() {
-        return Stream.concat(live().stream(), past.values().stream())
+        return Stream.concat(liveReservations().stream(), pastReservations.values().stream())
                 .sorted(Comparator.comparing(Reservation::id))
                 .toList();
     }
 
-    private List<Reservation> live() {
+    private List<Reservation> liveReservations() {
         // A completed reservation may outlive its account.
         return IntStream.rangeClosed(
-                        Reservation.NAMELESS.value(), state.lastIds().user())
+                        Reservation.ANONYMOUS_USER.value(), state.lastIds().user())
                 .boxed()
                 .flatMap(user -> state.reservationsOf(new UserId(user)).stream())
                 .toList();
@@ -211,9 +212,9 @@ public final class Library {
                 .toList();
     }
 
-    public static Optional<Reservation> reservationOf(SeatEvent event) {
+    public static Optional<Reservation> reservationOf(LibraryEvent event) {
         return event.changed()
-                .map(SeatEvent.Changed::record)
+                .map(LibraryEvent.Changed::record)
                 .filter(Reservation.class::isInstance)
                 .map(Reservation.class::cast);
     }
@@ -230,7 +231,7 @@ public final class Library {
     public void outage(Duration duration) {
         later(duration);
         if (state.has(Behaviour.FAIR_DEADLINES)) {
-            state.outageEnded(now);
+            state.recordOutageEnd(now);
         }
     }
 
@@ -239,7 +240,7 @@ public final class Library {
     }
 
     public Outcome reserve(int user, int seat, Slot slot) {
-        return does(new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot));
+        return does(new LibraryCommand.Reserve(new UserId(user), new SeatId(seat), slot));
     }
 
     /** Reserves a seat and returns the reservation. Fails if the request is refused. */
@@ -249,29 +250,30 @@ public final class Library {
 
     /** Joins the waitlist for a seat and returns the entry. Fails if the request is refused. */
     public WaitlistEntry waits(int user, int seat) {
-        return joined(
-                new SeatCommand.JoinWaitlist(new UserId(user), Optional.of(new SeatId(seat)), "", Optional.empty()));
+        return joinWaitlist(
+                new LibraryCommand.JoinWaitlist(new UserId(user), Optional.of(new SeatId(seat)), "", Optional.empty()));
     }
 
     public WaitlistEntry waits(int user, String branch) {
-        return joined(new SeatCommand.JoinWaitlist(new UserId(user), Optional.empty(), branch, Optional.empty()));
+        return joinWaitlist(
+                new LibraryCommand.JoinWaitlist(new UserId(user), Optional.empty(), branch, Optional.empty()));
     }
 
     public WaitlistEntry waits(int user, int seat, Instant desired) {
-        return joined(new SeatCommand.JoinWaitlist(
+        return joinWaitlist(new LibraryCommand.JoinWaitlist(
                 new UserId(user), Optional.of(new SeatId(seat)), "", Optional.of(desired)));
     }
 
-    private WaitlistEntry joined(SeatCommand.JoinWaitlist command) {
+    private WaitlistEntry joinWaitlist(LibraryCommand.JoinWaitlist command) {
         return ((Outcome.WaitlistJoined) does(command)).entry();
     }
 
     public Outcome checkIn(Reservation reservation) {
-        return does(new SeatCommand.CheckIn(reservation.id()));
+        return does(new LibraryCommand.CheckIn(reservation.id()));
     }
 
     public Outcome cancel(Reservation reservation) {
-        return does(new SeatCommand.Cancel(reservation.id()));
+        return does(new LibraryCommand.Cancel(reservation.id()));
     }
 
     /** Raises an older level to the newest, as at the end of an upgrade. */
@@ -279,7 +281,7 @@ public final class Library {
         if (state.level() == Level.NEWEST) {
             throw new IllegalStateException("the library already has the newest level");
         }
-        does(Actor.SYSTEM, new SeatCommand.RaiseLevel(Level.NEWEST, 0));
+        does(Actor.SYSTEM, new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
     }
 
     /** Returns the reservation as it is stored after staff have cancelled it now. */
@@ -291,25 +293,25 @@ public final class Library {
     }
 
     public Outcome tick() {
-        return does(Actor.SYSTEM, new SeatCommand.Tick());
+        return does(Actor.SYSTEM, new LibraryCommand.Tick());
     }
 
     public Optional<Reservation.Status> status(Reservation reservation) {
         return state.reservation(reservation.id())
-                .or(() -> Optional.ofNullable(past.get(reservation.id())))
+                .or(() -> Optional.ofNullable(pastReservations.get(reservation.id())))
                 .map(Reservation::status);
     }
 
     /** Returns the waitlist entries that were notified of a free seat, in order of notification. */
-    public List<WaitlistId> told() {
+    public List<WaitlistId> notifiedEntries() {
         return events.stream()
-                .filter(SeatEvent.WaiterNotified.class::isInstance)
-                .map(event -> ((SeatEvent.WaiterNotified) event).entry().id())
+                .filter(LibraryEvent.WaiterNotified.class::isInstance)
+                .map(event -> ((LibraryEvent.WaiterNotified) event).entry().id())
                 .toList();
     }
 
     /** Returns the reservation that occupies the seat at the given moment. */
-    public static Optional<Reservation> holding(SeatState state, SeatId seat, Instant moment) {
+    public static Optional<Reservation> reservationAt(LibraryState state, SeatId seat, Instant moment) {
         return state.overlapping(seat, new Slot(moment, moment.plus(1, ChronoUnit.MICROS)));
     }
 

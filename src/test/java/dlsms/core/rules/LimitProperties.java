@@ -3,17 +3,17 @@ package dlsms.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ class LimitProperties {
 
     @Provide
     Arbitrary<List<Step>> steps() {
-        return NewerSteps.lists(STEPS_MAX);
+        return EpisodeGenerator.lists(STEPS_MAX);
     }
 
     @Property(tries = 200)
@@ -66,7 +66,7 @@ class LimitProperties {
     }
 
     private static Library limited(Level level) {
-        Library library = SeatChecks.libraryAt(level);
+        Library library = RuleInvariants.libraryAt(level);
         var limits = new TreeMap<>(Map.of(
                 BookingRule.MINUTES_MAX,
                 STAY_MINUTES,
@@ -80,7 +80,7 @@ class LimitProperties {
                 1,
                 BookingRule.AWAY_MINUTES,
                 15));
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, limits));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, limits));
         return library;
     }
 
@@ -89,12 +89,12 @@ class LimitProperties {
         var exempt = new TreeSet<ReservationId>();
         for (Step step : steps) {
             step.waitIn(library);
-            SeatCommand command = step.command(library.now(), library.state.lastIds());
+            LibraryCommand command = step.command(library.now(), library.state.lastIds());
             if (!changesTheLimits(command)) {
-                boolean isStaff = step.asks().staff()
-                        || hasStaffRights(library, step.asks().user());
+                boolean isStaff = step.toActor().isStaff()
+                        || hasStaffRights(library, step.toActor().user());
                 int before = library.events.size();
-                library.does(step.asks(), command);
+                library.does(step.toActor(), command);
                 library.events.subList(before, library.events.size()).stream()
                         .flatMap(event -> event.changed().stream())
                         .filter(changed -> changed.record() instanceof Reservation given
@@ -103,7 +103,7 @@ class LimitProperties {
                                         : isStaff && (changed.before().isEmpty() || changed.cause() == Cause.EXTENDED)))
                         .forEach(changed -> exempt.add(((Reservation) changed.record()).stayId()));
                 library.reservations().stream()
-                        .filter(each -> each.status().blocks() && !exempt.contains(each.stayId()))
+                        .filter(each -> each.status().occupiesSeat() && !exempt.contains(each.stayId()))
                         .collect(Collectors.groupingBy(Reservation::user))
                         .values()
                         .forEach(own -> assertWithinLimits(own, library.now()));
@@ -112,12 +112,12 @@ class LimitProperties {
     }
 
     /** Returns whether the command changes the limits, or the calendar by which they are measured. */
-    private static boolean changesTheLimits(SeatCommand command) {
-        return command instanceof SeatCommand.SetBookingRules
-                || command instanceof SeatCommand.RaiseLevel
-                || command instanceof SeatCommand.SetTimeBack
-                || command instanceof SeatCommand.RenewTimeZone
-                || command instanceof SeatCommand.SetOpeningHours hours
+    private static boolean changesTheLimits(LibraryCommand command) {
+        return command instanceof LibraryCommand.SetBookingRules
+                || command instanceof LibraryCommand.RaiseLevel
+                || command instanceof LibraryCommand.SetTimeBack
+                || command instanceof LibraryCommand.RenewTimeZone
+                || command instanceof LibraryCommand.SetOpeningHours hours
                         && hours.usual()
                                 .filter(usual -> usual.zone().isPresent())
                                 .isPresent();
@@ -142,7 +142,8 @@ class LimitProperties {
             List<Reservation> then =
                     own.stream().filter(each -> each.slot().overlaps(day)).toList();
             assertThat(then.stream()
-                            .mapToLong(each -> each.slot().within(day).length().toMinutes())
+                            .mapToLong(each ->
+                                    each.slot().intersection(day).length().toMinutes())
                             .sum())
                     .as("minutes of %s", then)
                     .isLessThanOrEqualTo(DAY_MINUTES);

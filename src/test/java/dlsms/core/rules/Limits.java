@@ -1,25 +1,25 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Policy;
+import dlsms.core.model.Policy;
 import java.time.Duration;
 
 /** Policies with limits that are small enough for a test to reach. */
 public final class Limits {
 
-    private static final int MANY = 1_000_000;
+    private static final int UNLIMITED = 1_000_000;
 
     private Limits() {}
 
     static Policy users(int max) {
-        return of(max, MANY, MANY, MANY);
+        return of(max, UNLIMITED, UNLIMITED, UNLIMITED);
     }
 
     static Policy seats(int max) {
-        return of(MANY, max, MANY, MANY);
+        return of(UNLIMITED, max, UNLIMITED, UNLIMITED);
     }
 
     static Policy liveReservations(int max) {
-        return of(MANY, MANY, max, MANY);
+        return of(UNLIMITED, UNLIMITED, max, UNLIMITED);
     }
 
     /**
@@ -28,7 +28,7 @@ public final class Limits {
      * @param max the entries per user; the total limit is twice this number
      */
     static Policy waitlist(int max) {
-        return of(MANY, MANY, MANY, max);
+        return of(UNLIMITED, UNLIMITED, UNLIMITED, max);
     }
 
     static Policy duePerTick(int max) {
@@ -36,36 +36,47 @@ public final class Limits {
                 Duration.ofHours(24),
                 Duration.ofDays(366),
                 Duration.ofMinutes(15),
-                MANY,
-                MANY,
-                MANY,
-                MANY,
-                MANY,
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
                 max,
-                MANY,
-                MANY,
-                MANY);
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED);
     }
 
     /** Returns a policy with limits that random commands can reach. */
     static Policy forProperties() {
         return new Policy(
-                Duration.ofHours(24), Duration.ofDays(1), Duration.ofMinutes(15), 6, 6, 20, 9, 4, 3, MANY, 2, 9);
+                Duration.ofHours(24), Duration.ofDays(1), Duration.ofMinutes(15), 6, 6, 20, 9, 4, 3, UNLIMITED, 2, 9);
     }
 
     /** Returns a policy with high limits that evicts at most {@code max} reservations from memory per log entry. */
-    public static Policy forgetting(int max) {
-        return forgetting(Duration.ofHours(24), max);
+    public static Policy evicting(int max) {
+        return evicting(Duration.ofHours(24), max);
     }
 
     /** Returns a policy that evicts completed reservations from memory after {@code kept}. */
-    static Policy forgettingAfter(Duration kept) {
-        return forgetting(kept, MANY);
+    static Policy evictingAfter(Duration kept) {
+        return evicting(kept, UNLIMITED);
     }
 
-    private static Policy forgetting(Duration kept, int max) {
+    private static Policy evicting(Duration kept, int max) {
         return new Policy(
-                kept, Duration.ofDays(366), Duration.ofMinutes(15), MANY, MANY, MANY, MANY, MANY, MANY, max, 2, 9);
+                kept,
+                Duration.ofDays(366),
+                Duration.ofMinutes(15),
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
+                UNLIMITED,
+                max,
+                2,
+                9);
     }
 
     private static Policy of(int users, int seats, int liveReservations, int waitlistPerUser) {

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -59,16 +59,16 @@ class LocalTimesTest {
         if (open.length > 0) {
             Arrays.stream(DayOfWeek.values()).forEach(day -> week.put(day, List.of(open)));
         }
-        library.does(new SeatCommand.SetOpeningHours(
+        library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL,
-                Optional.of(new SeatCommand.UsualHours(Optional.of(zone(zone)), week)),
+                Optional.of(new LibraryCommand.UsualHours(Optional.of(zone(zone)), week)),
                 new TreeMap<>(),
                 new TreeSet<>(),
                 false));
     }
 
     private void rule(BookingRule rule, int value) {
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
     }
 
     private static Instant at(String zone, String local) {
@@ -76,7 +76,7 @@ class LocalTimesTest {
     }
 
     private Outcome reserve(Instant start, Instant end) {
-        return library.does(student(1), new SeatCommand.Reserve(ANN, new SeatId(1), new Slot(start, end)));
+        return library.does(student(1), new LibraryCommand.Reserve(ANN, new SeatId(1), new Slot(start, end)));
     }
 
     private Outcome begins(Instant start) {
@@ -89,7 +89,7 @@ class LocalTimesTest {
         rule(BookingRule.START_STEP_MINUTES, 60);
         Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
         assertThat(begins(ten.plusSeconds(1_800)))
-                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).from(ten.plusSeconds(3_600)));
+                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).retryableFrom(ten.plusSeconds(3_600)));
         assertThat(begins(ten)).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -100,7 +100,7 @@ class LocalTimesTest {
         rule(BookingRule.START_STEP_MINUTES, 60);
         Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
         assertThat(begins(ten))
-                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).from(ten.plusSeconds(1_800)));
+                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).retryableFrom(ten.plusSeconds(1_800)));
     }
 
     /** A day is not a multiple of 50 minutes, so the steps must restart at midnight. */
@@ -114,7 +114,9 @@ class LocalTimesTest {
             library.cancel(library.state.reservationsOf(ANN).getFirst());
         }
         assertThat(begins(at("Europe/Berlin", "2026-03-05T23:30:00")))
-                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(50).from(at("Europe/Berlin", "2026-03-06T00:00:00")));
+                .isEqualTo(Refusal.START_BETWEEN_STEPS
+                        .rejected(50)
+                        .retryableFrom(at("Europe/Berlin", "2026-03-06T00:00:00")));
     }
 
     @Test
@@ -128,7 +130,9 @@ class LocalTimesTest {
         }
         // Clocks skip 02:00 to 03:00 on this day, so the next valid start is 03:20.
         assertThat(begins(at("Europe/Berlin", "2026-03-29T01:30:00")))
-                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(40).from(at("Europe/Berlin", "2026-03-29T03:20:00")));
+                .isEqualTo(Refusal.START_BETWEEN_STEPS
+                        .rejected(40)
+                        .retryableFrom(at("Europe/Berlin", "2026-03-29T03:20:00")));
     }
 
     @Test
@@ -136,12 +140,12 @@ class LocalTimesTest {
         setZone("UTC");
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("UTC", "2026-03-03T00:00:00");
-        Outcome notYet = Refusal.DAY_NOT_OPEN_YET.rejected(0).from(midnight);
+        Outcome notYet = Refusal.DAY_NOT_OPEN_YET.rejected(0).retryableFrom(midnight);
         assertThat(reserve(midnight.minusSeconds(60), midnight.plusSeconds(82_800)))
                 .isEqualTo(notYet);
         assertThat(reserve(midnight.minusSeconds(7_200), midnight)).isInstanceOf(Outcome.Reserved.class);
         Reservation evening = library.state.reservationsOf(ANN).getFirst();
-        assertThat(library.does(student(1), new SeatCommand.ChangeEnd(evening.id(), midnight.plusSeconds(60))))
+        assertThat(library.does(student(1), new LibraryCommand.ChangeEnd(evening.id(), midnight.plusSeconds(60))))
                 .as("by staying longer")
                 .isEqualTo(notYet);
     }
@@ -169,7 +173,7 @@ class LocalTimesTest {
                 .isInstanceOf(Outcome.Reserved.class);
         assertThat(begins(midnight.plusSeconds(10 * 3_600)))
                 .as("the next morning")
-                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(0).from(midnight));
+                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(0).retryableFrom(midnight));
     }
 
     @Test

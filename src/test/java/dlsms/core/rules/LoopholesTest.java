@@ -4,20 +4,20 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,11 +32,11 @@ class LoopholesTest {
     private final Library library = Library.open();
 
     private void rules(Map<BookingRule, Integer> rules) {
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
     }
 
     private Outcome reserve(int seat, Slot slot) {
-        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(seat), slot));
+        return library.does(student(1), new LibraryCommand.Reserve(new UserId(1), new SeatId(seat), slot));
     }
 
     private Reservation reserved(int seat, Slot slot) {
@@ -44,7 +44,7 @@ class LoopholesTest {
     }
 
     private Outcome end(Reservation reservation, Instant end) {
-        return library.does(student(1), new SeatCommand.ChangeEnd(reservation.id(), end));
+        return library.does(student(1), new LibraryCommand.ChangeEnd(reservation.id(), end));
     }
 
     @Test
@@ -59,7 +59,7 @@ class LoopholesTest {
     void blockedUserCannotExtend() {
         Reservation reservation = reserved(1, hours(1, 2));
         var blocked = UserChange.NONE.blocked(Optional.of(true));
-        library.does(new SeatCommand.ChangeUser(new UserId(1), blocked));
+        library.does(new LibraryCommand.ChangeUser(new UserId(1), blocked));
         assertThat(end(reservation, hours(1, 3).end())).isEqualTo(Refusal.BLOCKED.rejected());
     }
 
@@ -70,11 +70,11 @@ class LoopholesTest {
         library.tick();
         var scan = new PresenceCommand.Arrive(
                 new UserId(1), Scope.ALL, library.now().minus(Duration.ofMinutes(2)), List.of(missed.id()));
-        library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(true))));
+        library.does(new LibraryCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(true))));
         Library unblocked = library.restarted(Policy.DEFAULT);
         assertThat(library.does(student(1), scan)).isEqualTo(new Outcome.ReservedSeveral(List.of()));
 
-        unblocked.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
+        unblocked.does(new LibraryCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
         assertThat(((Outcome.ReservedSeveral) unblocked.does(student(1), scan)).reservations())
                 .hasSize(1);
     }
@@ -95,7 +95,7 @@ class LoopholesTest {
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
         library.later(Duration.ofMinutes(90));
-        library.does(student(1), new SeatCommand.Cancel(there.id()));
+        library.does(student(1), new LibraryCommand.Cancel(there.id()));
         assertThat(library.status(there)).contains(Status.COMPLETED);
         assertThat(((Outcome.Rejected) reserve(1, hours(2, 3))).refusal()).isEqualTo(Refusal.DAY_TOO_LONG);
     }
@@ -105,7 +105,7 @@ class LoopholesTest {
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
         library.later(Duration.ofMinutes(90));
-        library.does(student(1), new SeatCommand.Cancel(there.id()));
+        library.does(student(1), new LibraryCommand.Cancel(there.id()));
         assertThat(library.status(there)).contains(Status.CANCELLED);
     }
 
@@ -115,11 +115,11 @@ class LoopholesTest {
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
         library.later(Duration.ofMinutes(30));
-        var move = new SeatCommand.Move(there.id(), new SeatId(2));
+        var move = new LibraryCommand.Move(there.id(), new SeatId(2));
         var moved = (Reservation) ((Outcome.Changed) library.does(student(1), move)).record();
 
         assertThat(end(moved, hours(0, 3).end())).isInstanceOf(Outcome.Changed.class);
-        assertThat(library.does(student(1), new SeatCommand.Move(moved.id(), new SeatId(1))))
+        assertThat(library.does(student(1), new LibraryCommand.Move(moved.id(), new SeatId(1))))
                 .isInstanceOf(Outcome.Changed.class);
         assertThat(((Outcome.Rejected) reserve(2, hours(4, 5))).refusal()).isEqualTo(Refusal.DAY_HAS_ENOUGH);
     }
@@ -131,8 +131,8 @@ class LoopholesTest {
         reserved(2, hours(0, 1));
         library.later(Duration.ofMinutes(15));
         library.tick();
-        AccountStanding standing =
-                library.state.user(new UserId(1)).orElseThrow().standing();
+        AccountDetails standing =
+                library.state.user(new UserId(1)).orElseThrow().details();
         assertThat(standing.noShows()).hasSize(1);
         assertThat(standing.pausedUntil()).isEmpty();
     }
@@ -144,15 +144,15 @@ class LoopholesTest {
         Reservation reservation = library.reserved(2, 1, later);
         library.waits(1, 1, later.start());
         library.cancel(reservation);
-        assertThat(library.told()).isEmpty();
+        assertThat(library.notifiedEntries()).isEmpty();
     }
 
     @Test
     void rulesForAnUnknownAreaAreRefused() {
         var rules = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60));
-        assertThat(library.does(new SeatCommand.SetBookingRules(new Scope("Main", "Silnt"), rules)))
+        assertThat(library.does(new LibraryCommand.SetBookingRules(new Scope("Main", "Silnt"), rules)))
                 .isEqualTo(Refusal.AREA_UNKNOWN.rejected());
-        assertThat(library.does(new SeatCommand.SetBookingRules(new Scope("Main", " silent"), rules)))
+        assertThat(library.does(new LibraryCommand.SetBookingRules(new Scope("Main", " silent"), rules)))
                 .isInstanceOf(Outcome.Changed.class);
     }
 }

@@ -2,20 +2,20 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,9 +68,9 @@ class MessageRulesTest {
 
     @Test
     void erasingAUserRemovesTheirQueuedMessages() {
-        library.does(Library.STAFF, new SeatCommand.Register("S1", "Ann", "", Role.STUDENT));
+        library.does(Library.STAFF, new LibraryCommand.Register("S1", "Ann", "", Role.STUDENT));
         queue(0);
-        library.does(Library.STAFF, new SeatCommand.EraseUser(new UserId(1)));
+        library.does(Library.STAFF, new LibraryCommand.EraseUser(new UserId(1)));
         assertThat(waiting()).isEmpty();
     }
 
@@ -86,41 +86,41 @@ class MessageRulesTest {
     void messageEventsAreNotWrittenToTheOutbox() {
         queue(0);
         assertThat(library.events)
-                .filteredOn(SeatEvent.MessagesChanged.class::isInstance)
+                .filteredOn(LibraryEvent.MessagesChanged.class::isInstance)
                 .isNotEmpty()
-                .noneMatch(SeatEvent::isInOutbox);
+                .noneMatch(LibraryEvent::isInOutbox);
     }
 
     @Test
     void bounceFlagStaysUntilTheAddressIsChangedOrConfirmed() {
-        library.does(Library.STAFF, new SeatCommand.Register("S1", "Ann", "", Role.STUDENT));
+        library.does(Library.STAFF, new LibraryCommand.Register("S1", "Ann", "", Role.STUDENT));
         var ann = new UserId(1);
         var address = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
-        var bounce = new SeatCommand.MarkAddress(ann, "ann@uni.example", true);
-        assertThat(bouncesAfter(new SeatCommand.ChangeUser(ann, address))).isFalse();
+        var bounce = new LibraryCommand.MarkAddress(ann, "ann@uni.example", true);
+        assertThat(bouncesAfter(new LibraryCommand.ChangeUser(ann, address))).isFalse();
         long before = library.state.hash();
         assertThat(library.does(Library.student(2), bounce)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(bouncesAfter(bounce)).isTrue();
         assertThat(library.state.hash()).isNotEqualTo(before);
-        assertThat(bouncesAfter(new SeatCommand.ChangeUser(ann, address)))
+        assertThat(bouncesAfter(new LibraryCommand.ChangeUser(ann, address)))
                 .as("imported again")
                 .isTrue();
-        assertThat(bouncesAfter(new SeatCommand.ChooseMessages(ann, address.texts())))
+        assertThat(bouncesAfter(new LibraryCommand.ChooseMessages(ann, address.texts())))
                 .isFalse();
         assertThat(bouncesAfter(bounce)).isTrue();
         var other = address.with(ProfileField.EMAIL, Optional.of("anne@uni.example"));
-        assertThat(bouncesAfter(new SeatCommand.ChangeUser(ann, other))).isFalse();
+        assertThat(bouncesAfter(new LibraryCommand.ChangeUser(ann, other))).isFalse();
         assertThat(bouncesAfter(bounce)).as("of the former address").isFalse();
     }
 
-    private boolean bouncesAfter(SeatCommand command) {
+    private boolean bouncesAfter(LibraryCommand command) {
         library.does(Library.STAFF, command);
         return library.state
                 .user(new UserId(1))
                 .orElseThrow()
-                .standing()
+                .details()
                 .profile()
-                .bounced()
+                .bouncedAt()
                 .isPresent();
     }
 

@@ -1,18 +1,18 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.MessageProgress;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.PushSubscription;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,12 +32,12 @@ final class MessageSteps {
      *
      * @param number selects one of a few ids, so that commands often affect the same message
      */
-    static SeatCommand of(Step.Kind kind, Instant now, int number, int user) {
+    static LibraryCommand of(Step.Kind kind, Instant now, int number, int user) {
         int one = Math.floorMod(number, 4);
         return switch (kind) {
             case CHOOSE_MESSAGES -> choose(one, user);
             case SUBSCRIBE -> subscribe(number, user);
-            case MARK_ADDRESS -> new SeatCommand.MarkAddress(new UserId(user), EMAIL, one > 0);
+            case MARK_ADDRESS -> new LibraryCommand.MarkAddress(new UserId(user), EMAIL, one > 0);
             case QUEUE_MESSAGES -> queue(now, one, user);
             case SET_WEBHOOK -> new MessagingCommand.SetWebhook(webhook(now, "hook-" + one));
             case REMOVE_WEBHOOK -> new MessagingCommand.RemoveWebhook("hook-" + one);
@@ -46,7 +46,7 @@ final class MessageSteps {
         };
     }
 
-    private static SeatCommand choose(int number, int user) {
+    private static LibraryCommand choose(int number, int user) {
         var texts = new TreeMap<>(Map.of(ProfileField.LANGUAGE, number == 0 ? "" : "DE"));
         if (number != 2) {
             texts.put(ProfileField.EMAIL, number == 0 ? "other@uni.example" : EMAIL);
@@ -54,12 +54,12 @@ final class MessageSteps {
         if (number > 1) {
             texts.put(ProfileField.MESSAGES, number == 2 ? "reminders:mail" : "offers:none reminders:phone");
         }
-        return new SeatCommand.ChooseMessages(new UserId(user), texts);
+        return new LibraryCommand.ChooseMessages(new UserId(user), texts);
     }
 
-    private static SeatCommand subscribe(int number, int user) {
+    private static LibraryCommand subscribe(int number, int user) {
         var keys = new PushSubscription.Keys("key " + number % 2, "secret");
-        return new SeatCommand.Subscribe(
+        return new LibraryCommand.Subscribe(
                 new UserId(user),
                 "https://push.example/" + number % 12,
                 number % 5 > 0 ? Optional.of(keys) : Optional.empty());
@@ -86,7 +86,7 @@ final class MessageSteps {
      *
      * @param before the expected position of the previous such command, which may be wrong
      */
-    static SeatCommand queue(Instant now, int before, int user) {
+    static LibraryCommand queue(Instant now, int before, int user) {
         return new MessagingCommand.QueueMessages(
                 before == 0 ? Optional.empty() : Optional.of(new NoticeId(before, 0)),
                 Optional.of(new MessageProgress(new NoticeId(before + 1, 0), now)),
@@ -98,7 +98,7 @@ final class MessageSteps {
         return new Webhook(name, "https://sms.uni.example/seats", "whsec_c2VjcmV0", now, "");
     }
 
-    static SeatCommand settle(Instant now, int number) {
+    static LibraryCommand settle(Instant now, int number) {
         return new MessagingCommand.SettleMessages(
                 List.of(number + "-1-mail"),
                 List.of("unknown"),

@@ -5,17 +5,17 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ class MoveTest {
     private final Library library = Library.open();
 
     private Outcome move(Reservation reservation, int seat) {
-        return library.does(student(1), new SeatCommand.Move(reservation.id(), new SeatId(seat)));
+        return library.does(student(1), new LibraryCommand.Move(reservation.id(), new SeatId(seat)));
     }
 
     private Reservation moved(Reservation reservation, int seat) {
@@ -40,7 +40,7 @@ class MoveTest {
         Reservation next = moved(made, 2);
         assertThat(next.slot()).isEqualTo(hours(1, 3));
         assertThat(library.status(made)).contains(Status.CANCELLED);
-        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(library.notifiedEntries()).containsExactly(waiter.id());
         assertThat(library.reserve(2, 2, hours(2, 4))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 3)));
         assertThat(library.reserve(2, 1, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
     }
@@ -59,7 +59,7 @@ class MoveTest {
     private Outcome move(Reservation reservation, Slot time) {
         return library.does(
                 student(1),
-                new SeatCommand.Move(reservation.id(), reservation.seat(), Optional.empty(), Optional.of(time)));
+                new LibraryCommand.Move(reservation.id(), reservation.seat(), Optional.empty(), Optional.of(time)));
     }
 
     @Test
@@ -73,7 +73,7 @@ class MoveTest {
         assertThat(later.slot()).isEqualTo(hours(2, 4));
         assertThat(ReservationDetails.Origin.of(later).id()).isEqualTo(made.id());
         assertThat(library.status(made)).contains(Status.CANCELLED);
-        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(library.notifiedEntries()).containsExactly(waiter.id());
         assertThat(library.reserve(2, 1, hours(1, 2))).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -96,7 +96,7 @@ class MoveTest {
 
     @Test
     void moveIsAllowedDespiteALimitOfOneSeatAtATime() {
-        library.does(new SeatCommand.SetBookingRules(
+        library.does(new LibraryCommand.SetBookingRules(
                 Scope.ALL,
                 new TreeMap<>(Map.of(BookingRule.SEATS_AT_A_TIME_MAX, 1, BookingRule.OPEN_RESERVATIONS_MAX, 1))));
         Reservation made = library.reserved(1, 1, hours(1, 3));

@@ -3,10 +3,10 @@ package dlsms.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ class NoShowProperties {
 
     @Provide
     Arbitrary<List<Step>> steps() {
-        return NewerSteps.lists(STEPS_MAX);
+        return EpisodeGenerator.lists(STEPS_MAX);
     }
 
     @Property(tries = 200)
@@ -43,9 +43,9 @@ class NoShowProperties {
     }
 
     private static void check(List<Step> steps, Level level) {
-        Library library = SeatChecks.libraryAt(level);
+        Library library = RuleInvariants.libraryAt(level);
         var possibleSince = new HashMap<ReservationId, Instant>();
-        library.watch(event -> event.changed().ifPresent(changed -> {
+        library.setListener(event -> event.changed().ifPresent(changed -> {
             if (changed.before().orElse(null) instanceof Reservation before) {
                 if (before.isPending()) {
                     possibleSince.put(before.id(), library.now());
@@ -57,13 +57,13 @@ class NoShowProperties {
         }));
         for (Step step : steps) {
             if (step.kind() == Step.Kind.OUTAGE) {
-                Instant end = library.now().plus(step.pauses());
+                Instant end = library.now().plus(step.delay());
                 library.reservations().stream()
                         .filter(each -> each.slot().start().isBefore(end))
                         .forEach(each -> possibleSince.put(each.id(), end));
             }
             if (step.kind() != Step.Kind.RAISE_LEVEL && step.kind() != Step.Kind.SET_TIME_BACK) {
-                SeatChecks.run(library, step);
+                RuleInvariants.run(library, step);
             }
         }
     }
@@ -71,7 +71,7 @@ class NoShowProperties {
     private static void assertCouldCheckIn(Library library, Reservation missed, Instant possibleSince) {
         assertThat(possibleSince.plus(WINDOW_MIN)).as("%s", missed).isBeforeOrEqualTo(library.now());
         String branch = library.state.seat(missed.seat()).orElseThrow().branch();
-        assertThat(library.state.user(missed.user()).orElseThrow().standing().history().passage().stream())
+        assertThat(library.state.user(missed.user()).orElseThrow().details().history().passage().stream())
                 .as("%s", missed)
                 .noneMatch(passage -> passage.showsPresence(branch, missed.usableFrom())
                         && passage.time().isBefore(missed.slot().end()));

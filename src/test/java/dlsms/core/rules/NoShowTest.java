@@ -4,18 +4,18 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +37,11 @@ class NoShowTest {
     }
 
     private void rules(String group, Map<BookingRule, Integer> rules) {
-        library.does(new SeatCommand.SetBookingRules(new Scope("", "", group), new TreeMap<>(rules)));
+        library.does(new LibraryCommand.SetBookingRules(new Scope("", "", group), new TreeMap<>(rules)));
     }
 
     private Outcome reserve(Slot slot) {
-        return library.does(student(1), new SeatCommand.Reserve(ANN, new SeatId(1), slot));
+        return library.does(student(1), new LibraryCommand.Reserve(ANN, new SeatId(1), slot));
     }
 
     private Slot soon() {
@@ -50,7 +50,7 @@ class NoShowTest {
 
     private void misses(int times) {
         for (int time = 0; time < times; time++) {
-            library.does(new SeatCommand.Reserve(ANN, new SeatId(1), soon()));
+            library.does(new LibraryCommand.Reserve(ANN, new SeatId(1), soon()));
             library.later(Duration.ofHours(1));
             library.tick();
         }
@@ -59,12 +59,13 @@ class NoShowTest {
     private Outcome change(Actor actor, Optional<Role> role, Optional<String> group, Optional<Boolean> blocked) {
         return library.does(
                 actor,
-                new SeatCommand.ChangeUser(
-                        ANN, UserChange.described(Optional.empty(), role, group).blocked(blocked)));
+                new LibraryCommand.ChangeUser(
+                        ANN,
+                        UserChange.ofBasicFields(Optional.empty(), role, group).blocked(blocked)));
     }
 
-    private AccountStanding standing() {
-        return library.state.user(ANN).orElseThrow().standing();
+    private AccountDetails standing() {
+        return library.state.user(ANN).orElseThrow().details();
     }
 
     @Test
@@ -74,9 +75,9 @@ class NoShowTest {
         library.later(Duration.ofHours(1));
         library.tick();
         var until = library.now().plus(Duration.ofDays(2));
-        assertThat(reserve(soon())).isEqualTo(Refusal.PAUSED.rejected().from(until));
-        assertThat(library.does(student(1), new SeatCommand.SitDown(ANN, new SeatId(1), soon().end())))
-                .isEqualTo(Refusal.PAUSED.rejected().from(until));
+        assertThat(reserve(soon())).isEqualTo(Refusal.PAUSED.rejected().retryableFrom(until));
+        assertThat(library.does(student(1), new LibraryCommand.SitDown(ANN, new SeatId(1), soon().end())))
+                .isEqualTo(Refusal.PAUSED.rejected().retryableFrom(until));
         assertThat(library.reserve(1, 1, soon())).as("staff may").isInstanceOf(Outcome.Reserved.class);
         library.waitUntil(until);
         assertThat(standing().noShows()).isEmpty();
@@ -100,7 +101,7 @@ class NoShowTest {
         assertThat(standing().noShows()).hasSize(1);
         misses(2);
         assertThat(standing().pausedUntil()).isPresent();
-        library.does(new SeatCommand.ChangeUser(
+        library.does(new LibraryCommand.ChangeUser(
                 ANN,
                 new UserChange(
                         Optional.empty(),
@@ -111,7 +112,7 @@ class NoShowTest {
                         Optional.empty(),
                         Optional.empty(),
                         false)));
-        assertThat(standing()).isEqualTo(AccountStanding.NEW);
+        assertThat(standing()).isEqualTo(AccountDetails.NEW);
         assertThat(reserve(soon())).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -138,6 +139,6 @@ class NoShowTest {
         }
         assertThat(change(Library.STAFF, Optional.of(Role.STAFF), Optional.empty(), Optional.empty()))
                 .isInstanceOf(Outcome.Changed.class);
-        assertThat(library.state.user(ANN).orElseThrow().staff()).isTrue();
+        assertThat(library.state.user(ANN).orElseThrow().isStaff()).isTrue();
     }
 }

@@ -8,16 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,16 +43,16 @@ class OpeningHoursTest {
     }
 
     private Outcome usual(String branch, Optional<ZoneOffsets> zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {
-        return library.does(new SeatCommand.SetOpeningHours(
+        return library.does(new LibraryCommand.SetOpeningHours(
                 new Scope(branch, ""),
-                Optional.of(new SeatCommand.UsualHours(zone, week)),
+                Optional.of(new LibraryCommand.UsualHours(zone, week)),
                 new TreeMap<>(),
                 new TreeSet<>(),
                 false));
     }
 
     private Outcome special(LocalDate day, boolean cancel, OpenSpan... hours) {
-        return library.does(new SeatCommand.SetOpeningHours(
+        return library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL,
                 Optional.empty(),
                 new TreeMap<>(Map.of(day, new SpecialDay(List.of(hours), "Holiday"))),
@@ -61,11 +61,11 @@ class OpeningHoursTest {
     }
 
     private Outcome reserve(Slot slot) {
-        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(1), slot));
+        return library.does(student(1), new LibraryCommand.Reserve(new UserId(1), new SeatId(1), slot));
     }
 
     private void rule(BookingRule rule, int value) {
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
     }
 
     @Test
@@ -80,9 +80,9 @@ class OpeningHoursTest {
     void extensionStaysWithinTheOpeningHours() {
         open("Main", new OpenSpan(8 * 60, 18 * 60));
         var reservation = ((Outcome.Reserved) reserve(hours(8, 9))).reservation();
-        assertThat(library.does(student(1), new SeatCommand.ChangeEnd(reservation.id(), hour(11))))
+        assertThat(library.does(student(1), new LibraryCommand.ChangeEnd(reservation.id(), hour(11))))
                 .isEqualTo(Refusal.CLOSED.rejected(new Slot(hour(10), hour(24))));
-        assertThat(library.does(student(1), new SeatCommand.ChangeEnd(reservation.id(), hour(10))))
+        assertThat(library.does(student(1), new LibraryCommand.ChangeEnd(reservation.id(), hour(10))))
                 .isInstanceOf(Outcome.Changed.class);
     }
 
@@ -105,7 +105,7 @@ class OpeningHoursTest {
         assertThat(library.state.calendars().all())
                 .extracting(OpeningHours::scope)
                 .containsExactly(new Scope("Main", ""), Scope.ALL);
-        library.does(new SeatCommand.SetOpeningHours(
+        library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL, Optional.empty(), new TreeMap<>(), new TreeSet<>(List.of(TODAY)), false));
         usual("Main", Optional.empty(), new TreeMap<>());
         assertThat(library.state.calendars().all()).isEmpty();
@@ -127,35 +127,35 @@ class OpeningHoursTest {
     @Test
     void newDayBecomesReservableAtTheConfiguredTime() {
         var rules = new TreeMap<>(Map.of(BookingRule.AHEAD_DAYS_MAX, 3, BookingRule.AHEAD_FROM, 9 * 60));
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, rules));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, rules));
         Slot thursday = hours(72, 74);
         assertThat(reserve(thursday))
-                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(3).from(hour(1)));
+                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(3).retryableFrom(hour(1)));
         library.later(Duration.ofHours(1));
         assertThat(reserve(thursday)).isInstanceOf(Outcome.Reserved.class);
         assertThat(reserve(hours(96, 97)))
-                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(3).from(hour(25)));
+                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(3).retryableFrom(hour(25)));
     }
 
     @Test
     void dailyMinutesAndReservationsPerUserAreLimited() {
         rule(BookingRule.DAY_MINUTES_MAX, 240);
         reserve(hours(1, 3));
-        Outcome tooLong = Refusal.DAY_TOO_LONG.rejected(240).from(hour(16));
+        Outcome tooLong = Refusal.DAY_TOO_LONG.rejected(240).retryableFrom(hour(16));
         assertThat(reserve(hours(4, 7))).isEqualTo(tooLong);
         assertThat(reserve(hours(15, 19))).as("two of them today").isInstanceOf(Outcome.Reserved.class);
         assertThat(reserve(hours(20, 23)))
                 .as("two were used")
-                .isEqualTo(Refusal.DAY_TOO_LONG.rejected(240).from(hour(40)));
+                .isEqualTo(Refusal.DAY_TOO_LONG.rejected(240).retryableFrom(hour(40)));
         rule(BookingRule.DAY_RESERVATIONS_MAX, 2);
         assertThat(reserve(hours(5, 6)))
-                .isEqualTo(Refusal.DAY_HAS_ENOUGH.rejected(2).from(hour(16)));
+                .isEqualTo(Refusal.DAY_HAS_ENOUGH.rejected(2).retryableFrom(hour(16)));
         assertThat(reserve(hours(20, 23))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
     void breakAtMealtimeMayLastLonger() {
-        library.does(new SeatCommand.SetBookingRules(
+        library.does(new LibraryCommand.SetBookingRules(
                 Scope.ALL,
                 new TreeMap<>(Map.of(
                         BookingRule.AWAY_MINUTES,
@@ -175,7 +175,8 @@ class OpeningHoursTest {
     }
 
     private Optional<Instant> away(Reservation reservation) {
-        return library.does(new SeatCommand.StepAway(reservation.id())) instanceof Outcome.Changed(Reservation changed)
+        return library.does(new LibraryCommand.StepAway(reservation.id()))
+                        instanceof Outcome.Changed(Reservation changed)
                 ? changed.checkInDeadline()
                 : Optional.empty();
     }

@@ -10,14 +10,14 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.SeatId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,7 +86,7 @@ class OptionalRulesTest {
         refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(DESK, campus.from("15:00", "16:00")));
         refused(Refusal.WEEK_TOO_LONG, ann.reserves(DESK, campus.from("2026-03-04 09:00", "11:00")));
         entered("09:05", missed);
-        assertThat(ann.standing().history().charges()).isEmpty();
+        assertThat(ann.details().history().charges()).isEmpty();
         assertThat(campus.library.state.reservationsOf(ann.id()))
                 .extracting(Reservation::status)
                 .containsExactly(Status.CHECKED_IN);
@@ -100,7 +100,7 @@ class OptionalRulesTest {
         accepted(ann.cancels(made));
         refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(DESK, campus.from("08:10", "18:00")));
         accepted(ann.undoes(made));
-        assertThat(ann.standing().history().charges()).isEmpty();
+        assertThat(ann.details().history().charges()).isEmpty();
     }
 
     @Test
@@ -193,7 +193,7 @@ class OptionalRulesTest {
         empty.sets("{no_shows_max: 1, extensions_max: 0}");
         var trial = new RuleTrial(empty.library.state);
         assertThat(Stream.of(missed, later, extended)
-                        .map(each -> trial.refused(each).map(Outcome.Rejected::refusal)))
+                        .map(each -> trial.replay(each).map(Outcome.Rejected::refusal)))
                 .containsExactly(Optional.empty(), Optional.of(Refusal.PAUSED), Optional.of(Refusal.EXTENDED_ENOUGH));
     }
 
@@ -230,8 +230,8 @@ class OptionalRulesTest {
         var empty = new Campus();
         empty.sets(rules);
         var trial = new RuleTrial(empty.library.state);
-        assertThat(trial.refused(first)).isEmpty();
-        return trial.refused(second).map(Outcome.Rejected::refusal);
+        assertThat(trial.replay(first)).isEmpty();
+        return trial.replay(second).map(Outcome.Rejected::refusal);
     }
 
     private Reservation misses(SeatId seat, String start, String end) {

@@ -6,8 +6,8 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
 import org.junit.jupiter.api.Test;
 
 /** Checks the changes of a stay that lasts from Monday into a Tuesday with other rules. */

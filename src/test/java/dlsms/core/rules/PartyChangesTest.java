@@ -4,15 +4,15 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Proof;
+import dlsms.core.model.Guest;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Proof;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,7 +129,7 @@ class PartyChangesTest {
         passes(ben, true, "10:20");
         campus.waitsUntil("11:00");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -143,7 +143,7 @@ class PartyChangesTest {
         passes(ann, true, "10:40");
         campus.passes(ben, true, "08:01");
 
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @ParameterizedTest
@@ -156,7 +156,7 @@ class PartyChangesTest {
         accepted(ben.declines(room));
         accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
         campus.waitsUntil("10:45");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
 
         if (isGuestFirst) {
             campus.passes(ben, true, "08:01");
@@ -175,7 +175,7 @@ class PartyChangesTest {
     void guestWhoNeverConfirmedOrHadLeftLongBeforeExcusesNobody() {
         accepted(ann.does(new PartyCommand.ChangeParty(
                 room.id(),
-                new PartyWish(3, List.of(Guest.invited(ben.id(), false), Guest.invited(campus.cem.id(), false))))));
+                new PartyRequest(3, List.of(Guest.invited(ben.id(), false), Guest.invited(campus.cem.id(), false))))));
         accepted(campus.cem.declines(room));
         accepted(ben.confirms(room));
         passes(ann, true, "08:00");
@@ -187,7 +187,7 @@ class PartyChangesTest {
         campus.passes(ben, true, "08:05");
         campus.waitsUntil("11:00");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -195,7 +195,7 @@ class PartyChangesTest {
         campus.sets("{presence: 'code', away_minutes: 30}");
         accepted(ben.confirms(room));
         passes(ann, true, "08:00");
-        var checkIn = new SeatCommand.CheckIn(room.id(), Optional.empty());
+        var checkIn = new LibraryCommand.CheckIn(room.id(), Optional.empty());
         assertThat(ben.does(checkIn)).isEqualTo(Refusal.CODE_NEEDED.rejected());
 
         passes(ann, false, "10:00");
@@ -216,7 +216,7 @@ class PartyChangesTest {
         accepted(ann.stepsAway(current()));
         campus.waitsUntil("11:00");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -275,7 +275,7 @@ class PartyChangesTest {
         }
         campus.waitsUntil("11:00");
 
-        assertThat(ann.standing().pausedUntil().isEmpty()).isEqualTo(came);
+        assertThat(ann.details().pausedUntil().isEmpty()).isEqualTo(came);
     }
 
     @Test
@@ -296,12 +296,12 @@ class PartyChangesTest {
     void lateEntryOfAGuestWhoWasBlockedSinceWithdrawsTheNoShow() {
         accepted(ben.confirms(room));
         campus.waitsUntil("14:00");
-        assertThat(ann.standing().pausedUntil()).isPresent();
-        campus.library.does(new SeatCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
+        assertThat(ann.details().pausedUntil()).isPresent();
+        campus.library.does(new LibraryCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
 
         campus.passes(ben, true, "07:59");
 
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -327,7 +327,7 @@ class PartyChangesTest {
         accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
 
         campus.waitsUntil("11:00");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @ParameterizedTest
@@ -344,7 +344,7 @@ class PartyChangesTest {
         passes(ann, false, "10:00");
 
         campus.waitsUntil("11:00");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -393,7 +393,7 @@ class PartyChangesTest {
         accepted(ben.confirms(room));
         hostLeavesGuestInside();
         campus.waitsUntil("10:10");
-        accepted(campus.library.does(new SeatCommand.Move(room.id(), Campus.OTHER_ROOM)));
+        accepted(campus.library.does(new LibraryCommand.Move(room.id(), Campus.OTHER_ROOM)));
 
         campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
         campus.waitsUntil("10:20");
@@ -420,7 +420,7 @@ class PartyChangesTest {
         Reservation later = accepted(ann.reserves(ROOM, campus.from("14:00", "16:00"), campus.cem));
         accepted(campus.cem.confirms(later));
         accepted(ann.cancels(later));
-        campus.library.does(new SeatCommand.EraseUser(campus.cem.id()));
+        campus.library.does(new LibraryCommand.EraseUser(campus.cem.id()));
 
         assertThat(accepted(ann.undoes(later)).isPending()).isTrue();
     }
@@ -434,7 +434,7 @@ class PartyChangesTest {
     private void assertReleasedWithoutPenalty() {
         campus.waitsUntil("11:00");
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     private Reservation current() {

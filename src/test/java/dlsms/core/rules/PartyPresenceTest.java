@@ -8,13 +8,13 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.SeatSchedule;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,11 +77,11 @@ class PartyPresenceTest {
         campus.sets("{no_shows_max: 1}");
         Reservation room = meeting("09:00", "12:00");
         campus.waitsUntil("09:30");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
 
         campus.passes(ben, true, "08:55");
 
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
         assertThat(campus.open(ann))
                 .singleElement()
                 .matches(again -> again.stayId().equals(room.id()) && again.status() == Reservation.Status.CHECKED_IN);
@@ -95,7 +95,7 @@ class PartyPresenceTest {
 
         campus.passes(ben, true, "09:25");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -104,11 +104,11 @@ class PartyPresenceTest {
         Reservation desk = accepted(ann.reserves(DESK, campus.from("08:00", "12:00")));
         campus.waitsUntil("09:00");
         campus.passes(ann, false, "09:00");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
 
         campus.passes(ann, true, "08:05");
 
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
         assertThat(campus.status(desk)).isEqualTo(Reservation.Status.CANCELLED);
         assertThat(campus.open(ann)).as("she has left").isEmpty();
         assertThat(campus.passes(ann, true, "08:05")).isEqualTo(new Outcome.Done());
@@ -132,14 +132,14 @@ class PartyPresenceTest {
     void moveByStaffKeepsTheReportOfAnEmptySeat() {
         campus.sets("{presence: 'desk'}");
         Stream.of(
-                        new SeatCommand.SitDown(ann.id(), TABLE, campus.at("12:00")),
-                        new SeatCommand.SitDown(ben.id(), DESK, campus.at("12:00")))
+                        new LibraryCommand.SitDown(ann.id(), TABLE, campus.at("12:00")),
+                        new LibraryCommand.SitDown(ben.id(), DESK, campus.at("12:00")))
                 .forEach(library::does);
         accepted(ben.does(new PresenceCommand.ReportEmpty(TABLE, Optional.empty())));
 
-        library.does(new SeatCommand.ChangeSeat(TABLE, Library.closed(true), SeatCommand.WhenReserved.MOVE));
+        library.does(new LibraryCommand.ChangeSeat(TABLE, Library.maintenance(true), LibraryCommand.WhenReserved.MOVE));
         refused(Refusal.DESK_NEEDED, ann.checksIn(campus.open(ann).getFirst()));
-        library.does(new SeatCommand.Move(campus.open(ann).getFirst().id(), OTHER_DESK));
+        library.does(new LibraryCommand.Move(campus.open(ann).getFirst().id(), OTHER_DESK));
         refused(Refusal.DESK_NEEDED, ann.checksIn(campus.open(ann).getFirst()));
     }
 
@@ -153,7 +153,7 @@ class PartyPresenceTest {
         campus.waitsUntil("10:00");
 
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -194,7 +194,7 @@ class PartyPresenceTest {
         campus.waitsUntil("11:30");
 
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -230,7 +230,7 @@ class PartyPresenceTest {
 
         campus.waitsUntil("11:30");
 
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
     }
 
     @Test
@@ -252,13 +252,13 @@ class PartyPresenceTest {
         campus.waitsUntil("09:00");
         campus.passes(ann, false, "09:00");
         campus.waitsUntil("09:10");
-        library.does(new SeatCommand.Move(desk.id(), OTHER_DESK));
+        library.does(new LibraryCommand.Move(desk.id(), OTHER_DESK));
         campus.waitsUntil("09:40");
-        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ann.details().pausedUntil()).isPresent();
 
         campus.passes(ann, true, "09:05");
 
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     private void meetingInUse() {

@@ -2,13 +2,13 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -23,7 +23,7 @@ class PictureRulesTest {
 
     private Outcome set(Optional<SeatId> owner, Picture.Change change) {
         Scope area = Scope.of(library.state.seat(SEAT.get()).orElseThrow());
-        return library.does(Actor.SYSTEM, new SeatCommand.SetPicture(area, owner, change));
+        return library.does(Actor.SYSTEM, new LibraryCommand.SetPicture(area, owner, change));
     }
 
     private static Picture.Change file(int bytes) {

@@ -1,13 +1,13 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +20,7 @@ final class RandomImports {
 
     private RandomImports() {}
 
-    static ImportReservations next(Step step, SeatState state, Instant now, Random random) {
+    static ImportReservations next(Step step, LibraryState state, Instant now, Random random) {
         int last = state.lastIds().reservation();
         var withdrawn = new ReservationId(Math.max(1, last - random.nextInt(-2, 4)));
         return new ImportReservations(
@@ -37,7 +37,7 @@ final class RandomImports {
         var extras = new ImportReservations.Extras(
                 random.nextInt(1, 3),
                 !status.isOpen() && random.nextInt(4) == 0,
-                !status.blocks() && random.nextBoolean() ? Optional.of(slot.start()) : Optional.empty(),
+                !status.occupiesSeat() && random.nextBoolean() ? Optional.of(slot.start()) : Optional.empty(),
                 status == Status.COMPLETED && random.nextBoolean() ? Optional.of(Proof.CODE) : Optional.empty());
         return new ImportReservations.Row(
                 new UserId(random.nextInt(4)),

@@ -2,9 +2,9 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +24,7 @@ class ReimportProperties {
 
     @Provide
     Arbitrary<List<Step>> steps() {
-        return Arbitraries.oneOf(Step.lists(150), NewerSteps.lists(150));
+        return Arbitraries.oneOf(Step.lists(150), EpisodeGenerator.lists(150));
     }
 
     @Property(tries = 200)
@@ -33,7 +33,7 @@ class ReimportProperties {
         Library library = run(steps, new Random(seed));
 
         List<Reservation> held = library.reservations().stream()
-                .filter(each -> each.status().blocks())
+                .filter(each -> each.status().occupiesSeat())
                 .toList();
         held.forEach(one -> assertThat(held)
                 .filteredOn(
@@ -55,18 +55,18 @@ class ReimportProperties {
         assertThat(steps().sampleStream()
                         .limit(50)
                         .flatMap(steps -> changes(run(steps, new Random(1))))
-                        .map(SeatEvent.Changed::cause))
+                        .map(LibraryEvent.Changed::cause))
                 .containsAll(CAUSES);
     }
 
-    private static Stream<SeatEvent.Changed> changes(Library library) {
+    private static Stream<LibraryEvent.Changed> changes(Library library) {
         return library.events.stream().flatMap(event -> event.changed().stream());
     }
 
     private static Library run(List<Step> steps, Random random) {
-        Library library = SeatChecks.library();
+        Library library = RuleInvariants.library();
         for (Step step : steps) {
-            SeatChecks.run(library, step);
+            RuleInvariants.run(library, step);
             if (random.nextInt(3) == 0) {
                 library.does(RandomImports.next(step, library.state, library.now(), random));
             }

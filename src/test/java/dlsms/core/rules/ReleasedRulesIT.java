@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.process.ReleasedVersion;
 import dlsms.tier.Tier;
 import java.time.Duration;
@@ -56,7 +56,7 @@ class ReleasedRulesIT {
 
     @Provide
     Arbitrary<List<Step>> newerSteps() {
-        return Arbitraries.oneOf(steps(), NewerSteps.lists(STEPS_MAX));
+        return Arbitraries.oneOf(steps(), EpisodeGenerator.lists(STEPS_MAX));
     }
 
     @Provide
@@ -87,7 +87,7 @@ class ReleasedRulesIT {
     @Property(tries = 6)
     void newestReleaseMakesTheSameDailyDraws(@ForAll long seed) {
         RulesOfRelease then = RulesOfRelease.forLendingIn(load(ReleasedVersion.NEWEST));
-        walkTheSame(new Library(LendingWalk.POLICY, Level.ZERO), then, new DailyDrawGenerator(new Random(seed)));
+        walkTheSame(new Library(LendingSimulation.POLICY, Level.ZERO), then, new DailyDrawGenerator(new Random(seed)));
     }
 
     /** The generator also imports reservations, and raises the level of a library that has records. */
@@ -140,15 +140,15 @@ class ReleasedRulesIT {
         var today = new RulesOfRelease(library);
         RulesOfRelease then = RulesOfRelease.in(load(ReleasedVersion.NEWEST));
         var commands = new ArrayList<>(opening(Level.TWO));
-        commands.add(new SeatCommand.ChangeUser(
-                new UserId(2), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Main"))))));
-        commands.add(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.role(Optional.of(Role.STAFF))));
+        commands.add(new LibraryCommand.ChangeUser(
+                new UserId(2), UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of("Main"))))));
+        commands.add(new LibraryCommand.ChangeUser(new UserId(2), UserChange.NONE.role(Optional.of(Role.STAFF))));
         commands.forEach(each -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, each)));
 
         var hour = new Slot(library.now(), library.now().plus(Duration.ofHours(1)));
-        var forAnother = new SeatCommand.Reserve(new UserId(1), new SeatId(1), hour, false);
+        var forAnother = new LibraryCommand.Reserve(new UserId(1), new SeatId(1), hour, false);
         decideTheSame(today, then, Duration.ZERO, new Request("", Library.student(2), forAnother));
-        assertThat(library.state.liveReservations()).isEqualTo(1);
+        assertThat(library.state.liveReservationCount()).isEqualTo(1);
     }
 
     /** Injected fault: waiting users are never notified. */
@@ -176,35 +176,35 @@ class ReleasedRulesIT {
                 .isTrue();
     }
 
-    private static Library.Rules withoutNotices(SeatRules rules) {
+    private static Library.Rules withoutNotices(LibraryRules rules) {
         return (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             return new Decision(
                     right.outcome(),
                     right.events().stream()
-                            .filter(event -> !(event instanceof SeatEvent.WaiterNotified))
+                            .filter(event -> !(event instanceof LibraryEvent.WaiterNotified))
                             .toList());
         };
     }
 
     private static void decideTheSame(
-            ReleasedVersion version, Level level, List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+            ReleasedVersion version, Level level, List<Step> steps, Function<LibraryRules, Library.Rules> defect) {
         var library = new Library(Limits.forProperties(), Level.ZERO, defect);
         var today = new RulesOfRelease(library);
         RulesOfRelease then = RulesOfRelease.in(load(version));
-        for (SeatCommand command : opening(level)) {
+        for (LibraryCommand command : opening(level)) {
             decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, command));
         }
         for (Step step : steps) {
-            SeatCommand command = step.command(library.now().plus(step.pauses()), library.state.lastIds());
+            LibraryCommand command = step.command(library.now().plus(step.delay()), library.state.lastIds());
             boolean isOutage = step.kind() == Step.Kind.OUTAGE && version.level >= 3;
             if (isOutage) {
-                today.outage(step.pauses());
-                then.outage(step.pauses());
+                today.outage(step.delay());
+                then.outage(step.delay());
             }
-            Duration pause = isOutage ? Duration.ZERO : step.pauses();
+            Duration pause = isOutage ? Duration.ZERO : step.delay();
             knownAt(level, command)
-                    .ifPresent(known -> decideTheSame(today, then, pause, new Request("", step.asks(), known)));
+                    .ifPresent(known -> decideTheSame(today, then, pause, new Request("", step.toActor(), known)));
         }
         if (version.level >= 2) {
             assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
@@ -212,14 +212,14 @@ class ReleasedRulesIT {
     }
 
     private static void lendTheSame(ReleasedVersion version, Level level, long seed) {
-        var walk = new LendingWalk(seed);
+        var walk = new LendingSimulation(seed);
         for (int step = 0; step < STEPS_MAX; step++) {
             walk.step();
         }
-        var library = new Library(LendingWalk.POLICY, Level.ZERO);
+        var library = new Library(LendingSimulation.POLICY, Level.ZERO);
         var today = new RulesOfRelease(library);
         RulesOfRelease then = RulesOfRelease.forLendingIn(load(version));
-        for (Library.Asked asked : walk.term.library.asked) {
+        for (Library.RecordedCommand asked : walk.fixture.library.commands) {
             Duration pause = Duration.between(library.now(), asked.time());
             knownAt(level, asked.command())
                     .ifPresent(command -> decideTheSame(today, then, pause, new Request("", asked.actor(), command)));
@@ -232,35 +232,35 @@ class ReleasedRulesIT {
     /** Gives a generator's commands to the library and to the newest release. */
     private static void walkTheSame(Library library, RulesOfRelease then, CommandGenerator generator) {
         var today = new RulesOfRelease(library);
-        for (SeatCommand command : generator.setup()) {
+        for (LibraryCommand command : generator.setup()) {
             knownAtReleasedLevel(library, command)
                     .ifPresent(
                             known -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, known)));
         }
         for (int step = 0; step < STEPS_MAX; step++) {
-            CommandGenerator.Drawn next = generator.next(library.state, library.now());
+            CommandGenerator.GeneratedCommand next = generator.next(library.state, library.now());
             knownAtReleasedLevel(library, next.command())
-                    .ifPresent(known -> decideTheSame(today, then, next.pause(), new Request("", next.actor(), known)));
+                    .ifPresent(known -> decideTheSame(today, then, next.delay(), new Request("", next.actor(), known)));
         }
         assertThat(library.state.seats()).isNotEmpty();
         assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
     }
 
     /** Returns the command if it can appear in the library's log. The level rises only as far as it is released. */
-    private static Optional<SeatCommand> knownAtReleasedLevel(Library library, SeatCommand command) {
+    private static Optional<LibraryCommand> knownAtReleasedLevel(Library library, LibraryCommand command) {
         return knownAt(
-                command instanceof SeatCommand.RaiseLevel raise
+                command instanceof LibraryCommand.RaiseLevel raise
                         ? Collections.min(List.of(raise.level(), NEWEST_RELEASED))
                         : library.state.level(),
                 command);
     }
 
     /** Returns the command if it can appear in the log of a cluster at the given level. */
-    private static Optional<SeatCommand> knownAt(Level level, SeatCommand command) {
-        if (command instanceof SeatCommand.RaiseLevel) {
-            return level == Level.ZERO ? Optional.empty() : Optional.of(new SeatCommand.RaiseLevel(level, 0));
+    private static Optional<LibraryCommand> knownAt(Level level, LibraryCommand command) {
+        if (command instanceof LibraryCommand.RaiseLevel) {
+            return level == Level.ZERO ? Optional.empty() : Optional.of(new LibraryCommand.RaiseLevel(level, 0));
         }
-        return command.since().compareTo(level) <= 0 ? Optional.of(command) : Optional.empty();
+        return command.requiredLevel().compareTo(level) <= 0 ? Optional.of(command) : Optional.empty();
     }
 
     private static void decideTheSame(RulesOfRelease today, RulesOfRelease then, Duration pause, Request request) {
@@ -270,7 +270,7 @@ class ReleasedRulesIT {
         if (!Arrays.equals(here.outcome(), there.outcome())) { // they may differ in fields that the release ignores
             assertThat(then.read(here.outcome())).as("%s", request).isEqualTo(then.read(there.outcome()));
         }
-        assertThat(here.state()).as("state after %s", request).isEqualTo(there.state());
+        assertThat(here.stateHash()).as("state after %s", request).isEqualTo(there.stateHash());
     }
 
     private static ClassLoader load(ReleasedVersion version) {
@@ -281,16 +281,16 @@ class ReleasedRulesIT {
         return Level.of(version.level).orElseThrow();
     }
 
-    private static List<SeatCommand> opening(Level level) {
-        var commands = new ArrayList<SeatCommand>();
+    private static List<LibraryCommand> opening(Level level) {
+        var commands = new ArrayList<LibraryCommand>();
         if (level != Level.ZERO) {
-            commands.add(new SeatCommand.RaiseLevel(level, 0));
-            commands.add(new SeatCommand.SetBookingRules(
+            commands.add(new LibraryCommand.RaiseLevel(level, 0));
+            commands.add(new LibraryCommand.SetBookingRules(
                     Scope.ALL, new TreeMap<>(Map.of(BookingRule.AWAY_MINUTES, 20, BookingRule.OFFER_MINUTES, 15))));
         }
         for (int number = 1; number <= 3; number++) {
-            commands.add(new SeatCommand.Register("S" + number, "Student " + number, "hash", Role.STUDENT));
-            commands.add(new SeatCommand.AddSeat("Main", "Silent", number < 3, number == 1, number == 3));
+            commands.add(new LibraryCommand.Register("S" + number, "Student " + number, "hash", Role.STUDENT));
+            commands.add(new LibraryCommand.AddSeat("Main", "Silent", number < 3, number == 1, number == 3));
         }
         return commands;
     }

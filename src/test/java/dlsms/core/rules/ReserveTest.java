@@ -7,17 +7,17 @@ import static dlsms.core.rules.Library.minutes;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -45,7 +45,7 @@ class ReserveTest {
                 library.now(),
                 Optional.empty(),
                 Optional.empty(),
-                ReservationDetails.USUAL);
+                ReservationDetails.DEFAULT);
         assertThat(outcome).isEqualTo(new Outcome.Reserved(expected));
         assertThat(library.state.reservation(expected.id())).contains(expected);
     }
@@ -64,7 +64,7 @@ class ReserveTest {
         library.reserved(1, 1, hours(2, 4));
 
         assertThat(library.reserve(2, 1, hours(from, to))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(2, 4)));
-        assertThat(library.state.liveReservations()).isEqualTo(1);
+        assertThat(library.state.liveReservationCount()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -164,7 +164,7 @@ class ReserveTest {
         library.waitUntil(hour(2));
 
         assertThat(library.reserve(1, 1, hours(1, 3)))
-                .isEqualTo(Refusal.STARTED_TOO_LONG_AGO.rejected(15).from(hour(2)));
+                .isEqualTo(Refusal.STARTED_TOO_LONG_AGO.rejected(15).retryableFrom(hour(2)));
     }
 
     @Test
@@ -180,21 +180,21 @@ class ReserveTest {
         var next = farthest.plus(1, ChronoUnit.MICROS);
 
         assertThat(library.reserve(1, 1, new Slot(next, next.plusSeconds(60))))
-                .isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366).from(MORNING.plus(1, ChronoUnit.MICROS)));
+                .isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366).retryableFrom(MORNING.plus(1, ChronoUnit.MICROS)));
         assertThat(library.reserve(1, 1, new Slot(farthest, farthest.plusSeconds(60))))
                 .isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
     void seatInMaintenanceIsRefused() {
-        library.does(new SeatCommand.AddSeat("Main", "Silent", true, true, true));
+        library.does(new LibraryCommand.AddSeat("Main", "Silent", true, true, true));
 
         assertThat(library.reserve(1, 3, hours(1, 2))).isEqualTo(Refusal.SEAT_IN_MAINTENANCE.rejected());
     }
 
     @Test
     void studentCannotReserveForAnotherUser() {
-        var command = new SeatCommand.Reserve(new UserId(1), new SeatId(1), hours(1, 2));
+        var command = new LibraryCommand.Reserve(new UserId(1), new SeatId(1), hours(1, 2));
 
         assertThat(library.does(student(2), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.does(student(1), command)).isInstanceOf(Outcome.Reserved.class);
@@ -203,7 +203,7 @@ class ReserveTest {
     /** The order of the checks is part of the API contract: a request with two errors is refused for the first. */
     @Test
     void checksRunInAFixedOrder() {
-        library.does(new SeatCommand.AddSeat("Main", "Silent", true, true, true));
+        library.does(new LibraryCommand.AddSeat("Main", "Silent", true, true, true));
         library.later(Duration.ofDays(2));
 
         assertThat(library.reserve(9, 9, hours(2, 1))).isEqualTo(Refusal.USER_UNKNOWN.rejected());
@@ -212,7 +212,9 @@ class ReserveTest {
         assertThat(library.reserve(1, 3, hours(1, 26))).isEqualTo(Refusal.TOO_LONG.rejected(24));
         assertThat(library.reserve(1, 3, hours(1, 2))).isEqualTo(Refusal.ALREADY_OVER.rejected());
         assertThat(library.reserve(1, 3, hours(9_000, 9_001)))
-                .isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366).from(hour(9_000).minus(Duration.ofDays(366))));
+                .isEqualTo(Refusal.TOO_FAR_AHEAD
+                        .rejected(366)
+                        .retryableFrom(hour(9_000).minus(Duration.ofDays(366))));
         assertThat(library.reserve(1, 3, hours(50, 51))).isEqualTo(Refusal.SEAT_IN_MAINTENANCE.rejected());
     }
 

@@ -8,14 +8,14 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Slot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -54,9 +54,9 @@ class RoomRulesTest {
         campus.waitsUntil(deadline);
         assertThat(campus.status(reservation)).isEqualTo(Reservation.Status.CANCELLED);
         assertThat(library.events.getFirst().changed().orElseThrow().cause()).isEqualTo(cause);
-        assertThat(library.told()).containsExactly(waiter.id());
-        assertThat(ann.standing().noShows()).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(library.notifiedEntries()).containsExactly(waiter.id());
+        assertThat(ann.details().noShows()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -140,8 +140,8 @@ class RoomRulesTest {
         Reservation made = confirmed();
         campus.waitsUntil("14:15");
         assertThat(campus.status(made)).isEqualTo(Reservation.Status.NO_SHOW);
-        assertThat(ann.standing().pausedUntil()).isPresent();
-        assertThat(ben.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isPresent();
+        assertThat(ben.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -161,7 +161,7 @@ class RoomRulesTest {
 
         campus.waitsUntil(afternoon.end());
         assertThat(library.events.getLast().changed().orElseThrow().cause()).isEqualTo(Cause.NOT_APPROVED);
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -178,8 +178,8 @@ class RoomRulesTest {
         Reservation made = accepted(ann.reserves(ROOM, afternoon));
         WaitlistEntry waiter = ben.waitsFor(ROOM);
         accepted(campus.decides(made, false));
-        assertThat(library.told()).containsExactly(waiter.id());
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(library.notifiedEntries()).containsExactly(waiter.id());
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -224,7 +224,7 @@ class RoomRulesTest {
         roomsHave("approval_hours: 2");
         Reservation made = accepted(ann.reserves(ROOM, afternoon));
         accepted(campus.decides(made, true));
-        Reservation byStaff = accepted(library.does(new SeatCommand.Move(made.id(), OTHER_ROOM)));
+        Reservation byStaff = accepted(library.does(new LibraryCommand.Move(made.id(), OTHER_ROOM)));
         assertThat(byStaff.isPending()).isFalse();
         campus.waitsUntil("09:00");
         assertLapses(accepted(ann.moves(byStaff, ROOM)), "11:00", Cause.NOT_APPROVED);

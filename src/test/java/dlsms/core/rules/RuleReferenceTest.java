@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.RuleText;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.RuleTextFormat;
 import dlsms.docs.GeneratedPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ class RuleReferenceTest {
 
     @Test
     void referencePageIsCurrent() throws IOException {
-        var page = new StringBuilder(INTRODUCTION.formatted(RuleText.ITEMS_MAX));
+        var page = new StringBuilder(INTRODUCTION.formatted(RuleTextFormat.ITEMS_MAX));
         var listed = new ArrayList<BookingRule>();
         for (MatchResult topic :
                 TOPIC.matcher(Files.readString(CATALOGUE)).results().toList()) {
@@ -120,7 +120,7 @@ class RuleReferenceTest {
             case NUMBER -> String.format(Locale.ROOT, "%,d to %,d", rule.min(), rule.max());
             case TIME_OF_DAY -> "HH:MM";
             case FLAG -> "true, false";
-            case TEXT -> rule.text().orElseThrow().isList() ? "list" : "text";
+            case TEXT -> rule.textFormat().orElseThrow().isList() ? "list" : "text";
         };
     }
 
@@ -134,7 +134,7 @@ class RuleReferenceTest {
                 .map(rule -> "`" + rule.field() + "`")
                 .collect(Collectors.joining(", "));
         return row(
-                label(requirement) + (requirement.isRuleForUsers() ? "" : " (also staff)"),
+                label(requirement) + (requirement.exemptsStaff() ? "" : " (also staff)"),
                 rules,
                 checkedFor(requirement));
     }
@@ -145,8 +145,8 @@ class RuleReferenceTest {
         List<String> withGuestLimits = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (BookingPath path : BookingPath.values()) {
-            boolean isSkipped = path == BookingPath.UNDO && requirement.isOnlyForNewTime();
-            switch (isSkipped ? Requirement.Cell.N : requirement.on(path)) {
+            boolean isSkipped = path == BookingPath.UNDO && requirement.isSkippedByUndo();
+            switch (isSkipped ? Requirement.Cell.N : requirement.cellFor(path)) {
                 case F, Y, L -> always.add(label(path));
                 case G -> withGuestLimits.add(label(path));
                 case N -> others.add(label(path));

@@ -4,17 +4,17 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,8 @@ class RuleSetsTest {
 
     @Test
     void eachRuleSetIsTestedDocumentedAndShort() throws IOException {
-        assertThat(Stream.of(WALKS, TimeWalks.ALL, PeopleWalks.ALL).flatMap(walks -> walks.keySet().stream()))
+        assertThat(Stream.of(WALKS, TimeRuleScenarios.ALL, AccessRuleScenarios.ALL)
+                        .flatMap(walks -> walks.keySet().stream()))
                 .containsExactlyInAnyOrderElementsOf(names());
         String manual = Files.readString(Path.of("docs/using/rule-sets.md"));
         assertThat(sets().keySet()).allMatch(name -> manual.contains("`" + name + ".json`"));
@@ -89,17 +90,19 @@ class RuleSetsTest {
                                                 .days()
                                                 .map(RuleTerms.Days::first)
                                                 .orElse(LocalDate.EPOCH))
-                                .isOn(BookingRule.LIMITS_FOR_DESK_STAFF),
+                                .isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF),
                         "binds desk staff");
         if (WALKS.containsKey(name)) {
             WALKS.get(name).accept(this);
         } else {
-            TimeWalks.ALL.getOrDefault(name, PeopleWalks.ALL.get(name)).accept(campus);
+            TimeRuleScenarios.ALL
+                    .getOrDefault(name, AccessRuleScenarios.ALL.get(name))
+                    .accept(campus);
         }
     }
 
     private Outcome reserve(int user, int seat, Slot slot) {
-        return library.does(student(user), new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot));
+        return library.does(student(user), new LibraryCommand.Reserve(new UserId(user), new SeatId(seat), slot));
     }
 
     private void assertReserves(int seat, Slot slot) {
@@ -124,7 +127,8 @@ class RuleSetsTest {
 
     private Reservation reserveAndCheckIn(int seat, Slot slot) {
         var made = ((Outcome.Reserved) reserve(1, seat, slot)).reservation();
-        assertThat(library.does(student(1), new SeatCommand.CheckIn(made.id()))).isInstanceOf(Outcome.CheckedIn.class);
+        assertThat(library.does(student(1), new LibraryCommand.CheckIn(made.id())))
+                .isInstanceOf(Outcome.CheckedIn.class);
         return made;
     }
 
@@ -162,7 +166,7 @@ class RuleSetsTest {
         refused(Refusal.LONGER_THAN_ALLOWED, 1, hours(0, 4));
         Reservation there = reserveAndCheckIn(1, hours(0, 3));
         refused(Refusal.TOO_MANY_OPEN, 2, hours(0, 1));
-        library.does(student(1), new SeatCommand.StepAway(there.id()));
+        library.does(student(1), new LibraryCommand.StepAway(there.id()));
         later(15);
         assertThat(library.status(there)).contains(Reservation.Status.COMPLETED);
     }
@@ -189,7 +193,7 @@ class RuleSetsTest {
         WaitlistEntry waiter = library.waits(2, 1);
         library.waitUntil(Library.hour(1));
         later(15);
-        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(library.notifiedEntries()).containsExactly(waiter.id());
         refused(Refusal.OFFERED, 1, hours(2, 6));
         missed(2, onDay(1, 1, 2), DAY * 60);
         refused(Refusal.PAUSED, 2, onDay(2, 1, 2));
@@ -200,13 +204,13 @@ class RuleSetsTest {
         var made = library.state.reservationsOf(new UserId(1)).getFirst();
         WaitlistEntry first = library.waits(2, 1);
         later(49);
-        assertThat(library.does(student(1), new SeatCommand.CheckIn(made.id())))
+        assertThat(library.does(student(1), new LibraryCommand.CheckIn(made.id())))
                 .isInstanceOfSatisfying(
                         Outcome.Rejected.class,
                         why -> assertThat(why.refusal()).isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN));
         later(21);
         assertThat(library.status(made)).contains(Reservation.Status.NO_SHOW);
-        assertThat(library.told()).containsExactly(first.id());
+        assertThat(library.notifiedEntries()).containsExactly(first.id());
     }
 
     private void guests() {
@@ -230,7 +234,7 @@ class RuleSetsTest {
         refused(Refusal.LONGER_THAN_ALLOWED, 1, onDay(29, 0, 13));
         Reservation there = reserveAndCheckIn(1, hours(0, 12));
         refused(Refusal.HAS_SEAT_THEN, 2, hours(3, 4));
-        library.does(student(1), new SeatCommand.StepAway(there.id()));
+        library.does(student(1), new LibraryCommand.StepAway(there.id()));
         later(59);
         assertThat(library.status(there)).contains(Reservation.Status.CHECKED_IN);
     }

@@ -1,9 +1,9 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class RuleSteps {
 
     /** One-hour slots for a whole day, with every sixth hour left out. */
-    private static final String HOURS = IntStream.range(0, 24)
+    private static final String HOURLY_SLOTS = IntStream.range(0, 24)
             .filter(hour -> hour % 6 != 5)
             .mapToObj(hour -> LocalTime.of(hour, 0) + "-" + LocalTime.of(hour + 1, 0))
             .collect(Collectors.joining(", "));
@@ -79,10 +79,11 @@ final class RuleSteps {
     }
 
     /** Returns a command that sets a mix of level 2 and older rules, sometimes only for certain dates. */
-    static SeatCommand.SetBookingRules newer(Step step, Instant now) {
-        var random = new SplittableRandom(List.of(step.pause(), step.user(), step.seat(), step.from(), step.length())
-                .hashCode());
-        var drawn = new Drawn(random, LocalDate.ofInstant(now, ZoneOffset.UTC), new TreeMap<>(), new TreeMap<>());
+    static LibraryCommand.SetBookingRules levelTwo(Step step, Instant now) {
+        var random =
+                new SplittableRandom(List.of(step.delayUnits(), step.user(), step.seat(), step.from(), step.length())
+                        .hashCode());
+        var drawn = new RandomRules(random, LocalDate.ofInstant(now, ZoneOffset.UTC), new TreeMap<>(), new TreeMap<>());
         for (int older = random.nextInt(-1, 3); older > 0; older--) {
             drawn.values.putAll(of(random.nextInt(), random.nextInt()));
         }
@@ -94,18 +95,18 @@ final class RuleSteps {
         var period = new RuleTerms.Days(first, first.plusDays(random.nextInt(3)));
         Optional<RuleTerms.Days> days = random.nextInt(7) == 0 ? Optional.of(period) : Optional.empty();
         var scope = new Scope(
-                random.nextInt(8) == 0 ? "" : NewerCommands.branch(step),
+                random.nextInt(8) == 0 ? "" : LevelTwoCommands.branch(step),
                 "",
                 random.nextInt(12) == 0 ? "doctoral" : "");
-        return new SeatCommand.SetBookingRules(
+        return new LibraryCommand.SetBookingRules(
                 scope, drawn.values, new RuleTerms(drawn.texts, days, drawn.oneOf("", "Exams")));
     }
 
-    /** Returns a command like {@link #newer} that also sets some level 3 rules. */
-    static SeatCommand.SetBookingRules latest(Step step, Instant now) {
-        SeatCommand.SetBookingRules older = newer(step, now);
+    /** Returns a command like {@link #levelTwo} that also sets some level 3 rules. */
+    static LibraryCommand.SetBookingRules levelThree(Step step, Instant now) {
+        LibraryCommand.SetBookingRules older = levelTwo(step, now);
         var random = new SplittableRandom(step.length() * 31L + step.user());
-        var drawn = new Drawn(
+        var drawn = new RandomRules(
                 random,
                 LocalDate.EPOCH,
                 new TreeMap<>(older.values()),
@@ -125,14 +126,14 @@ final class RuleSteps {
                 random.nextBoolean() ? 3 : 300);
         drawn.values.putIfAbsent(BookingRule.NO_SHOWS_MAX, 4);
         drawn.set(BookingRule.ROOM_QUESTION, "", "Purpose?", "Course?");
-        return new SeatCommand.SetBookingRules(
+        return new LibraryCommand.SetBookingRules(
                 older.scope(),
                 drawn.values,
                 new RuleTerms(drawn.texts, older.terms().days(), older.terms().explanation()));
     }
 
     /** The random rules chosen so far. All times are multiples of five minutes. */
-    private record Drawn(
+    private record RandomRules(
             SplittableRandom random,
             LocalDate today,
             SortedMap<BookingRule, Integer> values,
@@ -165,7 +166,8 @@ final class RuleSteps {
 
         void times() {
             switch (random.nextInt(8)) {
-                case 0, 1 -> set(BookingRule.SLOTS, HOURS, HOURS, "08:00-13:00, 09:00-10:00, 13:00-08:00", "");
+                case 0, 1 ->
+                    set(BookingRule.SLOTS, HOURLY_SLOTS, HOURLY_SLOTS, "08:00-13:00, 09:00-10:00, 13:00-08:00", "");
                 case 2 -> set(BookingRule.LENGTH_STEP_MINUTES, 10, 30, 100);
                 case 3 -> set(BookingRule.START_STEP_MINUTES, 100, 120, 1_440);
                 case 4 -> set(BookingRule.ONLY_FOR_NOW, 0, 1, 1);

@@ -2,10 +2,10 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.value.TextRule;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.value.TextRule;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dlsms.core.rules;
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.EventCodec;
 import dlsms.core.codec.OutcomeCodec;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.engine.raft.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,8 +31,8 @@ final class RulesOfRelease {
     private final Object library;
     private final Method later;
     private final Method does;
-    private final Method decode;
-    private final Method encode;
+    private final Method decodeCommand;
+    private final Method encodeOutcome;
     private final Method parse;
     private final Method read;
 
@@ -40,9 +40,9 @@ final class RulesOfRelease {
      * The result of a command.
      *
      * @param outcome the encoded outcome, as nodes store it
-     * @param state the state hash after the command
+     * @param stateHash the state hash after the command
      */
-    record Answer(byte[] outcome, long state) {}
+    record Answer(byte[] outcome, long stateHash) {}
 
     /**
      * Wraps a version's library.
@@ -57,15 +57,17 @@ final class RulesOfRelease {
             does = method(
                     library.getClass(),
                     "does",
-                    type(loader, Actor.class, "seat.Actor", "core.seat.Actor"),
-                    type(loader, SeatCommand.class, "seat.SeatCommand", "core.seat.command.SeatCommand"));
-            decode = method(
-                    type(loader, CommandCodec.class, "codec.CommandCodec", "statemachine.Commands"),
+                    loadClass(loader, Actor.class, "seat.Actor", "core.seat.Actor"),
+                    loadClass(loader, LibraryCommand.class, "seat.SeatCommand", "core.seat.command.SeatCommand"));
+            decodeCommand = method(
+                    loadClass(loader, CommandCodec.class, "codec.CommandCodec", "statemachine.Commands"),
                     "decode",
                     byte[].class);
-            Class<?> outcomes = type(loader, OutcomeCodec.class, "codec.OutcomeCodec", "statemachine.OutcomeProtos");
-            encode = method(outcomes, "encode", type(loader, Outcome.class, "seat.Outcome", "core.seat.Outcome"));
-            Class<?> message = encode.getReturnType().getDeclaringClass();
+            Class<?> outcomes =
+                    loadClass(loader, OutcomeCodec.class, "codec.OutcomeCodec", "statemachine.OutcomeProtos");
+            encodeOutcome =
+                    method(outcomes, "encode", loadClass(loader, Outcome.class, "seat.Outcome", "core.seat.Outcome"));
+            Class<?> message = encodeOutcome.getReturnType().getDeclaringClass();
             parse = method(message, "parseFrom", byte[].class);
             read = method(outcomes, "decode", message);
         } catch (ReflectiveOperationException e) {
@@ -74,7 +76,7 @@ final class RulesOfRelease {
     }
 
     /** Loads a version's counterpart of a class, under its current name or a name that it had in a release. */
-    private static Class<?> type(ClassLoader loader, Class<?> current, String... formerNames)
+    private static Class<?> loadClass(ClassLoader loader, Class<?> current, String... formerNames)
             throws ClassNotFoundException {
         for (String name : formerNames) {
             if (loader.getResource("dlsms/" + name.replace('.', '/') + ".class") != null) {
@@ -132,16 +134,16 @@ final class RulesOfRelease {
         return in(version, "forProperties", new Class<?>[0]);
     }
 
-    /** Returns an empty library of the given version, with the limits of {@link LendingWalk}. */
+    /** Returns an empty library of the given version, with the limits of {@link LendingSimulation}. */
     static RulesOfRelease forLendingIn(ClassLoader version) {
-        return in(version, "duePerTick", new Class<?>[] {int.class}, LendingWalk.POLICY.duePerTickMax());
+        return in(version, "duePerTick", new Class<?>[] {int.class}, LendingSimulation.POLICY.duePerTickMax());
     }
 
     private static RulesOfRelease in(ClassLoader version, String limits, Class<?>[] types, Object... arguments) {
         try {
-            Object policy = method(type(version, Limits.class, "rules.Limits", "seat.Limits"), limits, types)
+            Object policy = method(loadClass(version, Limits.class, "rules.Limits", "seat.Limits"), limits, types)
                     .invoke(null, arguments);
-            var constructor = type(version, Library.class, "rules.Library", "seat.Library")
+            var constructor = loadClass(version, Library.class, "rules.Library", "seat.Library")
                     .getDeclaredConstructor(policy.getClass());
             constructor.setAccessible(true);
             return new RulesOfRelease(constructor.newInstance(policy));
@@ -162,14 +164,14 @@ final class RulesOfRelease {
     Answer does(Duration pause, byte[] command) {
         try {
             later.invoke(library, pause);
-            Object request = decode.invoke(null, command);
-            Object outcome = does.invoke(library, part(request, "actor"), part(request, "command"));
-            Object answer = encode.invoke(null, outcome);
+            Object request = decodeCommand.invoke(null, command);
+            Object outcome = does.invoke(library, invokeGetter(request, "actor"), invokeGetter(request, "command"));
+            Object answer = encodeOutcome.invoke(null, outcome);
             Object message = method(answer.getClass(), "build").invoke(answer);
             byte[] bytes = (byte[]) message.getClass().getMethod("toByteArray").invoke(message);
             var state = library.getClass().getDeclaredField("state");
             state.setAccessible(true);
-            return new Answer(bytes, (long) part(state.get(library), "hash"));
+            return new Answer(bytes, (long) invokeGetter(state.get(library), "hash"));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -181,12 +183,12 @@ final class RulesOfRelease {
     List<String> encodedEvents() {
         try {
             ClassLoader loader = library.getClass().getClassLoader();
-            Class<?> position = type(loader, LogPosition.class, "raft.LogPosition");
-            Class<?> actor = type(loader, Actor.class, "seat.Actor", "core.seat.Actor");
-            Method isInOutbox =
-                    method(type(loader, SeatEvent.class, "seat.SeatEvent", "core.seat.SeatEvent"), "isInOutbox");
+            Class<?> position = loadClass(loader, LogPosition.class, "raft.LogPosition");
+            Class<?> actor = loadClass(loader, Actor.class, "seat.Actor", "core.seat.Actor");
+            Method isInOutbox = method(
+                    loadClass(loader, LibraryEvent.class, "seat.SeatEvent", "core.seat.SeatEvent"), "isInOutbox");
             Method encoder = method(
-                    type(loader, EventCodec.class, "codec.EventCodec"),
+                    loadClass(loader, EventCodec.class, "codec.EventCodec"),
                     "encode",
                     position,
                     long.class,
@@ -217,7 +219,7 @@ final class RulesOfRelease {
         }
     }
 
-    private static Object part(Object whole, String name) throws ReflectiveOperationException {
+    private static Object invokeGetter(Object whole, String name) throws ReflectiveOperationException {
         return method(whole.getClass(), name).invoke(whole);
     }
 

@@ -1,10 +1,10 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Slot;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +17,7 @@ public final class SeatChanges {
     /** Returns a change that closes a seat during {@code slot}. An empty slot removes closures. */
     public static SeatChange closed(Slot slot, String reason) {
         return SeatChange.builder()
-                .closing(new SeatDetails.Closing(slot, reason))
+                .closing(new SeatDetails.Closure(slot, reason))
                 .build();
     }
 

@@ -10,21 +10,21 @@ import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.lot.SeededOrder;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.DrawPriority;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Offer;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -46,8 +46,8 @@ class SeatChooserTest {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         for (int day = 3; day <= 6; day++) {
             Slot slot = campus.from("2026-03-0" + day + " 09:00", "12:00");
-            Stream.of(ben, cem, campus.dana).forEach(other -> other.enters(slot, anyIn("Groups")));
-            ann.enters(slot, anyIn("", "accessible"));
+            Stream.of(ben, cem, campus.dana).forEach(other -> other.entersDraw(slot, anyIn("Groups")));
+            ann.entersDraw(slot, anyIn("", "accessible"));
             campus.draws();
             assertThat(campus.open(ann).getLast())
                     .extracting(Reservation::seat, Reservation::slot)
@@ -61,9 +61,9 @@ class SeatChooserTest {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         for (int day = 3; day <= 8; day++) {
             Slot slot = campus.from("2026-03-0" + day + " 09:00", "12:00");
-            Stream.of(ann, ben).forEach(each -> each.enters(slot, anyIn("", "accessible")));
+            Stream.of(ann, ben).forEach(each -> each.entersDraw(slot, anyIn("", "accessible")));
             campus.draws();
-            assertThat(Stream.of(ann, ben).map(each -> each.standing().history().drawPriority()))
+            assertThat(Stream.of(ann, ben).map(each -> each.details().history().drawPriority()))
                     .allMatch(priority -> priority.losses() == 0)
                     .extracting(DrawPriority::accessibleLosses)
                     .containsExactlyInAnyOrder(0, 1);
@@ -78,8 +78,8 @@ class SeatChooserTest {
         campus.changes(OTHER_TABLE, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
         campus.sets("{hold_minutes: 10}");
         accepted(ann.reserves(TABLE, campus.from("09:00", "10:00")));
-        library.does(new SeatCommand.ChangeSeat(TABLE, Library.closed(true), SeatCommand.WhenReserved.MOVE));
-        ben.does(new SeatCommand.JoinWaitlist(
+        library.does(new LibraryCommand.ChangeSeat(TABLE, Library.maintenance(true), LibraryCommand.WhenReserved.MOVE));
+        ben.does(new LibraryCommand.JoinWaitlist(
                 ben.id(),
                 Optional.empty(),
                 "Main",
@@ -98,7 +98,8 @@ class SeatChooserTest {
         Slot slot = campus.from("10:00", "12:00");
         accepted(ben.reservesFor(2, ROOM, slot));
         Reservation seminar = accepted(cem.reservesFor(6, OTHER_ROOM, slot));
-        ann.does(new SeatCommand.ReserveAny(ann.wish(slot, anyIn("")).with(new PartyWish(2, List.of())), 1, true));
+        ann.does(new LibraryCommand.ReserveAny(
+                ann.criteria(slot, anyIn("")).with(new PartyRequest(2, List.of())), 1, true));
 
         accepted(cem.cancels(seminar));
 
@@ -163,7 +164,7 @@ class SeatChooserTest {
         var parties = new DrawParties(entries);
 
         long firstPlaces = LongStream.range(0, 4_000)
-                .filter(seed -> SeededOrder.first(1, seed, entries, parties::lotOf, DrawEntry::number, any -> 0)
+                .filter(seed -> SeededOrder.first(1, seed, entries, parties::groupOf, DrawEntry::number, any -> 0)
                         .getFirst()
                         .user()
                         .equals(campus.dana.id()))
@@ -178,7 +179,8 @@ class SeatChooserTest {
                 .map(each -> Guest.invited(each.id(), false))
                 .toList();
         host.does(new DrawCommand.EnterDraw(
-                host.wish(campus.from("2026-03-03 10:00", "14:00"), anyIn("")).with(new PartyWish(1, guests)),
+                host.criteria(campus.from("2026-03-03 10:00", "14:00"), anyIn(""))
+                        .with(new PartyRequest(1, guests)),
                 List.of()));
     }
 
@@ -188,7 +190,7 @@ class SeatChooserTest {
         Reservation room = accepted(ann.reserves(ROOM, campus.from("08:00", "10:00"), ben));
         accepted(ben.confirms(room));
 
-        library.does(new SeatCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
+        library.does(new LibraryCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
 
         refused(Refusal.BLOCKED, ben.confirms(room));
         refused(Refusal.NOT_CONFIRMED_YET, ann.checksIn(room));

@@ -1,7 +1,7 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.LastIds;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LastIds;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 /** Example commands for tests in other packages. */
 public final class SeatCommands {
 
-    private static final LastIds LAST = new LastIds(5, 5, 5, 5);
+    private static final LastIds LAST_IDS = new LastIds(5, 5, 5, 5);
 
     private SeatCommands() {}
 
     /** Returns one command of each kind that users, operators or the cluster issue after initialization. */
-    public static List<SeatCommand> ofEachKind(Instant now) {
+    public static List<LibraryCommand> ofEachKind(Instant now) {
         return Stream.of(Step.Kind.values()).map(kind -> of(kind, now)).toList();
     }
 
-    static SeatCommand of(Step.Kind kind, Instant now) {
-        return new Step(kind, 0, 0, 1, 1, 1, 2).command(now, LAST);
+    static LibraryCommand of(Step.Kind kind, Instant now) {
+        return new Step(kind, 0, 0, 1, 1, 1, 2).command(now, LAST_IDS);
     }
 }

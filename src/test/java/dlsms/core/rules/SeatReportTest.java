@@ -9,16 +9,16 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.StaffRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -53,12 +53,12 @@ class SeatReportTest {
         ben.waitsFor(TABLE);
         accepted(ann.reports(accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")))));
         cem.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups"));
-        assertThat(library.told()).isEmpty();
+        assertThat(library.notifiedEntries()).isEmpty();
         assertThat(library.state.nextDue()).contains(campus.at("09:00"));
 
         campus.waitsUntil("09:00");
 
-        assertThat(library.told()).hasSize(1);
+        assertThat(library.notifiedEntries()).hasSize(1);
     }
 
     @Test
@@ -93,22 +93,22 @@ class SeatReportTest {
         campus.waitsUntil("12:30");
 
         assertThat(campus.status(next)).isEqualTo(Reservation.Status.NO_SHOW);
-        assertThat(ben.standing().pausedUntil()).isEmpty();
+        assertThat(ben.details().pausedUntil()).isEmpty();
     }
 
     @Test
     void endOfAReportOffersTheTimeAfterTheNextReservation() {
         Reservation afternoon = accepted(ben.reserves(TABLE, campus.from("15:00", "17:00")));
-        cem.does(new SeatCommand.JoinWaitlist(
+        cem.does(new LibraryCommand.JoinWaitlist(
                 cem.id(), Optional.of(TABLE), "", Optional.of(campus.at("15:00")), Optional.empty()));
         accepted(campus.dana.reserves(TABLE, campus.from("12:00", "13:00")));
         reportsBroken(ann, TABLE);
         accepted(ben.cancels(afternoon));
-        assertThat(library.told()).isEmpty();
+        assertThat(library.notifiedEntries()).isEmpty();
 
-        library.does(new SeatCommand.EndSeatReport(TABLE, false));
+        library.does(new LibraryCommand.EndSeatReport(TABLE, false));
 
-        assertThat(library.told()).hasSize(1);
+        assertThat(library.notifiedEntries()).hasSize(1);
     }
 
     @Test
@@ -122,17 +122,17 @@ class SeatReportTest {
 
     @Test
     void deskStaffEndAReportOrCloseTheSeatForTheDay() {
-        library.does(new SeatCommand.ChangeUser(
+        library.does(new LibraryCommand.ChangeUser(
                 cem.id(),
-                UserChange.NONE.assigned(Optional.of(new Assignment(StaffRole.DESK, List.of("Main"), false)))));
-        refused(Refusal.NO_OPEN_REPORT, cem.does(new SeatCommand.EndSeatReport(TABLE, true)));
+                UserChange.NONE.withAssignment(Optional.of(new Assignment(StaffRole.DESK, List.of("Main"), false)))));
+        refused(Refusal.NO_OPEN_REPORT, cem.does(new LibraryCommand.EndSeatReport(TABLE, true)));
         Reservation later = accepted(ben.reserves(TABLE, campus.from("13:00", "15:00")));
         reportsBroken(ann, TABLE);
         reportsBroken(campus.dana, DESK);
-        refused(Refusal.NOT_ALLOWED, ben.does(new SeatCommand.EndSeatReport(TABLE, false)));
+        refused(Refusal.NOT_ALLOWED, ben.does(new LibraryCommand.EndSeatReport(TABLE, false)));
 
-        cem.does(new SeatCommand.EndSeatReport(DESK, false));
-        cem.does(new SeatCommand.EndSeatReport(TABLE, true));
+        cem.does(new LibraryCommand.EndSeatReport(DESK, false));
+        cem.does(new LibraryCommand.EndSeatReport(TABLE, true));
 
         assertThat(library.state.seatIndex().reported()).isEmpty();
         assertThat(campus.open(ben))
@@ -177,7 +177,7 @@ class SeatReportTest {
         campus.waitsUntil("08:30");
 
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -186,12 +186,12 @@ class SeatReportTest {
         Reservation own = reportsBroken(ann, DOCTORAL_DESK);
         campus.waitsUntil("08:05");
         campus.passes(ann, false, "08:05");
-        accepted(library.does(new SeatCommand.Move(own.id(), TABLE)));
+        accepted(library.does(new LibraryCommand.Move(own.id(), TABLE)));
 
         campus.waitsUntil("08:30");
 
         assertThat(campus.open(ann)).isEmpty();
-        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
     }
 
     @Test
@@ -204,6 +204,6 @@ class SeatReportTest {
     private Reservation reportsBroken(Student student, SeatId seat) {
         Reservation own = accepted(student.reserves(seat, campus.from("08:00", "12:00")));
         return accepted(
-                student.does(new SeatCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty())));
+                student.does(new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty())));
     }
 }

@@ -4,13 +4,13 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,12 +27,12 @@ class SeriesTest {
     @BeforeEach
     void reserveThreeTimes() {
         campus.sets("{branch: 'Main', area: 'Rooms', confirmations_min: 1, approval_hours: 4}");
-        List<SeatCommand.SeatTime> wanted = Stream.of(
+        List<LibraryCommand.SeatTime> wanted = Stream.of(
                         campus.from("13:00", "14:00"), campus.from("15:00", "16:00"), campus.from("17:00", "18:00"))
-                .map(slot -> new SeatCommand.SeatTime(ROOM, slot))
+                .map(slot -> new LibraryCommand.SeatTime(ROOM, slot))
                 .toList();
-        var party = new PartyWish(2, List.of(Guest.invited(ben.id(), false)));
-        series = ((Outcome.ReservedSeveral) ann.does(new SeatCommand.ReserveSeveral(ann.id(), wanted, party)))
+        var party = new PartyRequest(2, List.of(Guest.invited(ben.id(), false)));
+        series = ((Outcome.ReservedSeveral) ann.does(new LibraryCommand.ReserveSeveral(ann.id(), wanted, party)))
                 .reservations();
     }
 

@@ -7,11 +7,11 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.value.Passage;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.Slot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +51,7 @@ class SpacingAndPenaltyRulesTest {
         accepted(ann.reserves(DESK, campus.from("2026-03-03 08:00", "09:00")));
         campus.waitsUntil("2026-03-03 00:00");
         assertThat(ann.reserves(DESK, campus.from("20:00", "21:00")))
-                .isEqualTo(Refusal.TOO_LATE_FOR_DAY.rejected(1).from(campus.at("2026-03-04 00:00")));
+                .isEqualTo(Refusal.TOO_LATE_FOR_DAY.rejected(1).retryableFrom(campus.at("2026-03-04 00:00")));
     }
 
     @Test
@@ -83,9 +83,9 @@ class SpacingAndPenaltyRulesTest {
         accepted(ann.cancels(accepted(ann.reserves(DESK, campus.from("09:00", "10:00")))));
         Reservation started = accepted(ann.reserves(DESK, campus.from("08:00", "10:00")));
         accepted(ann.cancels(started));
-        assertThat(ann.standing().noShows()).hasSize(1);
+        assertThat(ann.details().noShows()).hasSize(1);
         accepted(ann.undoes(started));
-        assertThat(ann.standing().noShows()).isEmpty();
+        assertThat(ann.details().noShows()).isEmpty();
     }
 
     @Test
@@ -95,11 +95,11 @@ class SpacingAndPenaltyRulesTest {
         passesGate("09:00", false);
         passesGate("09:10", true);
         passesGate("10:00", false);
-        assertThat(ann.standing().noShows()).isEmpty();
+        assertThat(ann.details().noShows()).isEmpty();
 
         campus.waitsUntil("10:15");
         assertThat(campus.status(there)).isEqualTo(Reservation.Status.COMPLETED);
-        assertThat(ann.standing().noShows()).hasSize(1);
+        assertThat(ann.details().noShows()).hasSize(1);
     }
 
     private void passesGate(String time, boolean enters) {

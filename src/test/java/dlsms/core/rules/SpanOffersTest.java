@@ -7,19 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -40,18 +40,18 @@ class SpanOffersTest {
 
     @BeforeEach
     void holdSeats() {
-        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(new LibraryCommand.Register("S3", "Cem", "hash", Role.STUDENT));
         set(Map.of(BookingRule.HOLD_MINUTES, 10));
     }
 
     private void set(Map<BookingRule, Integer> rules) {
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
     }
 
     private Outcome waits(int user, Optional<SeatId> seat, Slot span) {
         return library.does(
                 student(user),
-                new SeatCommand.JoinWaitlist(
+                new LibraryCommand.JoinWaitlist(
                         new UserId(user), seat, "Main", Optional.of(span.start()), Optional.of(span.end())));
     }
 
@@ -112,7 +112,8 @@ class SpanOffersTest {
 
     @Test
     void userSkippedDuringASuspensionKeepsTheirPosition() {
-        library.does(new SeatCommand.ChangeSeat(SECOND, Library.closed(true), SeatCommand.WhenReserved.REFUSE));
+        library.does(
+                new LibraryCommand.ChangeSeat(SECOND, Library.maintenance(true), LibraryCommand.WhenReserved.REFUSE));
         set(Map.of(BookingRule.HOLD_MINUTES, 10, BookingRule.NO_SHOWS_MAX, 1, BookingRule.PAUSE_DAYS, 1));
         Reservation taken = library.reserved(1, 1, hours(50, 52));
         waits(2, Optional.of(FIRST), hours(50, 52));
@@ -129,7 +130,7 @@ class SpanOffersTest {
 
     @Test
     void remainingTimeIsOfferedWhenTheSeatBecomesFreeMidSlot() {
-        library.does(new SeatCommand.SitDown(new UserId(1), FIRST, hour(1)));
+        library.does(new LibraryCommand.SitDown(new UserId(1), FIRST, hour(1)));
         waits(2, Optional.of(FIRST), hours(0, 3));
         library.later(Duration.ofMinutes(61));
         library.tick();
@@ -154,7 +155,7 @@ class SpanOffersTest {
     void anotherSeatIsOfferedWhenTheOfferedSeatCloses() {
         waits(2, Optional.empty(), hours(2, 4));
         assertThat(held(FIRST)).hasSize(1);
-        library.does(new SeatCommand.ChangeSeat(FIRST, maintenance(true), SeatCommand.WhenReserved.REFUSE));
+        library.does(new LibraryCommand.ChangeSeat(FIRST, maintenance(true), LibraryCommand.WhenReserved.REFUSE));
         assertThat(held(FIRST)).isEmpty();
         assertThat(held(SECOND)).containsExactly("2: " + hours(2, 4));
     }
@@ -163,23 +164,23 @@ class SpanOffersTest {
     void reopenedOrNewSeatIsOffered() {
         List.of(FIRST, SECOND)
                 .forEach(seat -> library.does(
-                        new SeatCommand.ChangeSeat(seat, maintenance(true), SeatCommand.WhenReserved.REFUSE)));
+                        new LibraryCommand.ChangeSeat(seat, maintenance(true), LibraryCommand.WhenReserved.REFUSE)));
         waits(2, Optional.empty(), hours(50, 52));
         waits(3, Optional.empty(), hours(50, 52));
-        library.does(new SeatCommand.ChangeSeat(FIRST, maintenance(false), SeatCommand.WhenReserved.REFUSE));
+        library.does(new LibraryCommand.ChangeSeat(FIRST, maintenance(false), LibraryCommand.WhenReserved.REFUSE));
         assertThat(held(FIRST)).containsExactly("2: " + hours(50, 52));
 
-        library.does(new SeatCommand.AddSeat("Main", "Silent", false, false, false));
+        library.does(new LibraryCommand.AddSeat("Main", "Silent", false, false, false));
         assertThat(held(new SeatId(3))).containsExactly("3: " + hours(50, 52));
     }
 
     private static SeatChange maintenance(boolean closed) {
-        return Library.closed(closed);
+        return Library.maintenance(closed);
     }
 
     private void close(boolean closed) {
         var day = hour(0).atZone(ZoneOffset.UTC).toLocalDate();
-        library.does(new SeatCommand.SetOpeningHours(
+        library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL,
                 Optional.empty(),
                 closed ? new TreeMap<>(Map.of(day, new SpecialDay(List.of(), "Power cut"))) : new TreeMap<>(),
@@ -200,7 +201,7 @@ class SpanOffersTest {
     void blockingAUserPassesTheirOfferToTheNextUser() {
         waits(2, Optional.of(FIRST), hours(2, 4));
         waits(3, Optional.of(FIRST), hours(2, 4));
-        library.does(new SeatCommand.ChangeUser(new UserId(2), blocked()));
+        library.does(new LibraryCommand.ChangeUser(new UserId(2), blocked()));
         assertThat(held(FIRST)).containsExactly("3: " + hours(2, 4));
     }
 
@@ -211,7 +212,7 @@ class SpanOffersTest {
     @Test
     void joiningTheWaitlistForAnUnreservableTimeIsRefused() {
         var day = hour(0).atZone(ZoneOffset.UTC).toLocalDate();
-        library.does(new SeatCommand.SetOpeningHours(
+        library.does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL,
                 Optional.empty(),
                 new TreeMap<>(Map.of(day, new SpecialDay(List.of(new OpenSpan(0, 60)), "Exams"))),
@@ -224,7 +225,7 @@ class SpanOffersTest {
         assertThat(refusal(waits(2, Optional.empty(), hours(4, 4)))).isEqualTo(Refusal.END_NOT_AFTER_START);
         assertThat(refusal(library.does(
                         student(2),
-                        new SeatCommand.JoinWaitlist(
+                        new LibraryCommand.JoinWaitlist(
                                 new UserId(2),
                                 Optional.empty(),
                                 "Nowhere",

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationFigures;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Figure;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationFigures;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Figure;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.engine.raft.LogPosition;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ class StayProperties {
 
     @Provide
     Arbitrary<List<Step>> steps() {
-        return NewerSteps.lists(STEPS_MAX);
+        return EpisodeGenerator.lists(STEPS_MAX);
     }
 
     @Property(tries = 200)
@@ -54,7 +54,7 @@ class StayProperties {
     }
 
     private static void check(List<Step> steps, Level level) {
-        Library library = SeatChecks.libraryAt(level);
+        Library library = RuleInvariants.libraryAt(level);
         var told = new HashMap<Reader, Reservation>();
         var all = new TreeMap<ReservationId, Reservation>();
         for (Step step : steps) {
@@ -62,10 +62,10 @@ class StayProperties {
                 continue;
             }
             int before = library.events.size();
-            SeatChecks.run(library, step);
-            List<SeatEvent> events = List.copyOf(library.events.subList(before, library.events.size()));
+            RuleInvariants.run(library, step);
+            List<LibraryEvent> events = List.copyOf(library.events.subList(before, library.events.size()));
             events.forEach(event -> Library.reservationOf(event).ifPresent(each -> all.put(each.id(), each)));
-            var entry = new OutboxEntry(new LogPosition(1, before + 1), library.now(), step.asks(), events);
+            var entry = new OutboxEntry(new LogPosition(1, before + 1), library.now(), step.toActor(), events);
             for (PersonalNotice notice : PersonalNotices.of(entry, Optional.of(user -> true))) {
                 notice.replaces()
                         .ifPresent(old ->
@@ -81,7 +81,7 @@ class StayProperties {
         }
         var counted = new AtomicLong();
         var figures = new ReservationFigures(
-                Calendar.ALWAYS,
+                Calendar.ALWAYS_OPEN,
                 library.now(),
                 (day, figure, key, amount) -> counted.addAndGet(figure == Figure.RESERVATIONS ? amount : 0));
         all.values().forEach(figures::add);
@@ -124,7 +124,7 @@ class StayProperties {
     }
 
     private static List<Object> calendarEntry(Reservation reservation) {
-        return reservation.status().blocks()
+        return reservation.status().occupiesSeat()
                 ? List.of(reservation.seat(), reservation.slot(), reservation.isPending())
                 : List.of();
     }

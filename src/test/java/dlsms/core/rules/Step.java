@@ -3,30 +3,30 @@ package dlsms.core.rules;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.AccountFlag;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Actor;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,12 +50,12 @@ import net.jqwik.api.Tuple;
  * A random command, described by small numbers that shrink well. The numbers are resolved when the step runs: times are
  * relative to that moment, and reservation ids are relative to the newest reservation.
  *
- * @param pause the delay before the step, in units of five minutes
+ * @param delayUnits the delay before the step, in units of five minutes
  * @param actor 0 for staff, otherwise the id of a student
  * @param from the time from now to the start of a slot or desired time, in units of five minutes
  * @param length a duration, in units of five minutes
  */
-record Step(Kind kind, int pause, int actor, int user, int seat, int from, int length) {
+record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, int length) {
 
     /** The kinds of step, each with its relative frequency. */
     enum Kind {
@@ -100,7 +100,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         SET_WEBHOOK(1),
         REMOVE_WEBHOOK(1),
 
-        // Only NewerSteps generates the following kinds, after raising the level.
+        // Only EpisodeGenerator generates the following kinds, after raising the level.
         SET_NEWER_RULES(0),
         SET_LATEST_RULES(0),
         OUTAGE(0),
@@ -185,21 +185,21 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         return Arbitraries.frequency(weighted);
     }
 
-    Actor asks() {
+    Actor toActor() {
         return actor == 0 ? Library.STAFF : Library.student(actor);
     }
 
     /** Lets the time before the step pass. Before an {@link Kind#OUTAGE} step the cluster is down. */
     void waitIn(Library library) {
         if (kind == Kind.OUTAGE) {
-            library.outage(pauses());
+            library.outage(delay());
         } else {
-            library.later(pauses());
+            library.later(delay());
         }
     }
 
-    Duration pauses() {
-        return minutes(kind == Kind.OUTAGE ? 1 + Math.floorMod(from + length, 7) : pause);
+    Duration delay() {
+        return minutes(kind == Kind.OUTAGE ? 1 + Math.floorMod(from + length, 7) : delayUnits);
     }
 
     /**
@@ -207,73 +207,78 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
      *
      * @param last the highest ids assigned so far
      */
-    SeatCommand command(Instant now, LastIds last) {
+    LibraryCommand command(Instant now, LastIds last) {
         var newest = new ReservationId(last.reservation() - Math.floorMod(length, 2));
         return switch (kind) {
             case REGISTER ->
-                new SeatCommand.Register(typed("S" + user), "Student " + from, "hash", Role.of(length > 12));
+                new LibraryCommand.Register(
+                        spellingVariant("S" + user), "Student " + from, "hash", Role.of(length > 12));
             case ADD_SEAT ->
-                new SeatCommand.AddSeat(branch(), typed("Area " + user % 2), from > 0, length > 6, seat == SEATS);
-            case RESERVE -> new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot(now), user == 3);
-            case CHECK_IN -> new SeatCommand.CheckIn(newest);
-            case CHANGE_END -> new SeatCommand.ChangeEnd(newest, now.plus(minutes(from + length)));
-            case MOVE -> new SeatCommand.Move(newest, new SeatId(seat));
-            case RESERVE_SEVERAL -> new SeatCommand.ReserveSeveral(new UserId(user), several(now));
-            case CANCEL -> new SeatCommand.Cancel(newest);
+                new LibraryCommand.AddSeat(
+                        branch(), spellingVariant("Area " + user % 2), from > 0, length > 6, seat == SEATS);
+            case RESERVE -> new LibraryCommand.Reserve(new UserId(user), new SeatId(seat), slot(now), user == 3);
+            case CHECK_IN -> new LibraryCommand.CheckIn(newest);
+            case CHANGE_END -> new LibraryCommand.ChangeEnd(newest, now.plus(minutes(from + length)));
+            case MOVE -> new LibraryCommand.Move(newest, new SeatId(seat));
+            case RESERVE_SEVERAL -> new LibraryCommand.ReserveSeveral(new UserId(user), seatTimes(now));
+            case CANCEL -> new LibraryCommand.Cancel(newest);
             case JOIN -> join(now);
-            case LEAVE -> new SeatCommand.LeaveWaitlist(new WaitlistId(last.waitlist() - Math.floorMod(length, 4)));
-            case NOTIFY -> new SeatCommand.Notify(new SeatId(seat), from > 0 ? "Come" : "");
-            case OPERATION, OUTAGE -> new SeatCommand.Operation(length > 4 ? "operation " + from : "", "desk");
-            case TICK -> new SeatCommand.Tick();
-            case SIT_DOWN -> new SeatCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
-            case STEP_AWAY -> new SeatCommand.StepAway(newest);
-            case UNDO -> new SeatCommand.Undo(newest, from % 2 == 0 ? Optional.of(Proof.CODE) : Optional.empty());
-            case END -> new SeatCommand.End(newest);
+            case LEAVE -> new LibraryCommand.LeaveWaitlist(new WaitlistId(last.waitlist() - Math.floorMod(length, 4)));
+            case NOTIFY -> new LibraryCommand.Notify(new SeatId(seat), from > 0 ? "Come" : "");
+            case OPERATION, OUTAGE -> new LibraryCommand.Operation(length > 4 ? "operation " + from : "", "desk");
+            case TICK -> new LibraryCommand.Tick();
+            case SIT_DOWN -> new LibraryCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
+            case STEP_AWAY -> new LibraryCommand.StepAway(newest);
+            case UNDO -> new LibraryCommand.Undo(newest, from % 2 == 0 ? Optional.of(Proof.CODE) : Optional.empty());
+            case END -> new LibraryCommand.End(newest);
             case REPORT_PROBLEM ->
-                new SeatCommand.ReportProblem(
+                new LibraryCommand.ReportProblem(
                         newest,
                         SeatProblem.Kind.values()[user & 1],
                         from % 2 == 0 ? Optional.of(Proof.CODE) : Optional.empty());
-            default -> kind.weight == 0 ? NewerCommands.of(this, now, newest) : ofStaff(now);
+            default -> kind.weight == 0 ? LevelTwoCommands.of(this, now, newest) : staffCommand(now);
         };
     }
 
     /** Returns the command for an administrative step. */
-    private SeatCommand ofStaff(Instant now) {
+    private LibraryCommand staffCommand(Instant now) {
         return switch (kind) {
-            case SET_RETENTION -> new SeatCommand.SetRetention(length % 12 - 1);
-            case DROP_HISTORY -> new SeatCommand.DropHistory();
-            case RAISE_LEVEL -> new SeatCommand.RaiseLevel(level(), 0);
+            case SET_RETENTION -> new LibraryCommand.SetRetention(length % 12 - 1);
+            case DROP_HISTORY -> new LibraryCommand.DropHistory();
+            case RAISE_LEVEL -> new LibraryCommand.RaiseLevel(level(), 0);
             case CHANGE_SEAT ->
-                new SeatCommand.ChangeSeat(
-                        new SeatId(seat), change(now), SeatCommand.WhenReserved.values()[Math.floorMod(length, 3)]);
-            case SET_PASSWORD -> new SeatCommand.SetPassword(new UserId(user), "hash " + from);
+                new LibraryCommand.ChangeSeat(
+                        new SeatId(seat),
+                        seatChange(now),
+                        LibraryCommand.WhenReserved.values()[Math.floorMod(length, 3)]);
+            case SET_PASSWORD -> new LibraryCommand.SetPassword(new UserId(user), "hash " + from);
             case SET_BOOKING_RULES ->
-                new SeatCommand.SetBookingRules(
+                new LibraryCommand.SetBookingRules(
                         new Scope(branch(), "", length % 4 == 3 ? "Doctoral" : ""), RuleSteps.of(user + from, length));
-            case CHANGE_USER -> new SeatCommand.ChangeUser(new UserId(user), userChange());
-            case LINK_PERSON -> person();
-            case ERASE_USER -> new SeatCommand.EraseUser(new UserId(user));
-            case SIGN_OUT -> new SeatCommand.SignOut(new UserId(user));
-            case SET_CODE -> new SeatCommand.SetCode(new UserId(user), "code " + from, 3);
+            case CHANGE_USER -> new LibraryCommand.ChangeUser(new UserId(user), userChange());
+            case LINK_PERSON -> linkPerson();
+            case ERASE_USER -> new LibraryCommand.EraseUser(new UserId(user));
+            case SIGN_OUT -> new LibraryCommand.SignOut(new UserId(user));
+            case SET_CODE -> new LibraryCommand.SetCode(new UserId(user), "code " + from, 3);
             case IMPORT_USERS ->
-                new SeatCommand.ImportUsers(
+                new LibraryCommand.ImportUsers(
                         List.of(
-                                new SeatCommand.UserRow(typed("S" + user), userChange(), "code"),
-                                new SeatCommand.UserRow("I" + from % 3, UserChange.NONE, "")),
+                                new LibraryCommand.UserRow(spellingVariant("S" + user), userChange(), "code"),
+                                new LibraryCommand.UserRow("I" + from % 3, UserChange.NONE, "")),
                         length % 100 + 1);
             case IMPORT_SEATS ->
-                new SeatCommand.ImportSeats(List.of(
-                        new SeatCommand.SeatRow(Optional.empty(), branch(), typed("Area 1"), change(now)),
-                        new SeatCommand.SeatRow(
+                new LibraryCommand.ImportSeats(List.of(
+                        new LibraryCommand.SeatRow(
+                                Optional.empty(), branch(), spellingVariant("Area 1"), seatChange(now)),
+                        new LibraryCommand.SeatRow(
                                 length % 2 == 0 ? Optional.of(new SeatId(seat)) : Optional.empty(),
                                 branch(),
                                 "Area 1",
-                                change(now))));
+                                seatChange(now))));
             case SET_OPENING_HOURS -> openingHours(now);
-            case RENEW_TIME_ZONE -> new SeatCommand.RenewTimeZone(zone("b" + length));
-            case SET_TIME_BACK -> new SeatCommand.SetTimeBack(now.minus(minutes(length)));
-            case CHANGE_PLACE -> new SeatCommand.ChangePlace(new Scope(branch(), ""), place());
+            case RENEW_TIME_ZONE -> new LibraryCommand.RenewTimeZone(zone("b" + length));
+            case SET_TIME_BACK -> new LibraryCommand.SetTimeBack(now.minus(minutes(length)));
+            case CHANGE_PLACE -> new LibraryCommand.ChangePlace(new Scope(branch(), ""), placeChange());
             default -> MessageSteps.of(kind, now, from, user);
         };
     }
@@ -291,7 +296,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 .toList();
     }
 
-    private PlaceDetails.Change place() {
+    private PlaceDetails.Change placeChange() {
         return new PlaceDetails.Change(
                         Optional.of(length % 2 == 0 ? "" : "New " + user),
                         Optional.empty(),
@@ -304,23 +309,23 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     }
 
     /** Returns two requests: either the same seat at two times, or two seats at the same time. */
-    List<SeatCommand.SeatTime> several(Instant now) {
+    List<LibraryCommand.SeatTime> seatTimes(Instant now) {
         Slot slot = slot(now);
-        Instant later = slot.end().plus(minutes(pause));
+        Instant later = slot.end().plus(minutes(delayUnits));
         return List.of(
-                new SeatCommand.SeatTime(new SeatId(seat), slot),
+                new LibraryCommand.SeatTime(new SeatId(seat), slot),
                 length % 2 == 0
-                        ? new SeatCommand.SeatTime(new SeatId(seat), new Slot(later, later.plus(minutes(length))))
-                        : new SeatCommand.SeatTime(new SeatId(3 - seat), slot));
+                        ? new LibraryCommand.SeatTime(new SeatId(seat), new Slot(later, later.plus(minutes(length))))
+                        : new LibraryCommand.SeatTime(new SeatId(3 - seat), slot));
     }
 
     /** Returns the slot of a closure, or half of the time one that removes closures. */
-    private Slot closed(Instant now) {
+    private Slot closureSlot(Instant now) {
         Instant removed = length % 4 == 0 ? Instant.EPOCH : slot(now).start();
         return length % 2 == 0 ? new Slot(removed, removed) : slot(now);
     }
 
-    private SeatChange change(Instant now) {
+    private SeatChange seatChange(Instant now) {
         return new SeatChange(
                 from % 2 == 0 ? Optional.empty() : Optional.of("L" + from),
                 Optional.of(user % 2 == 0),
@@ -328,7 +333,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 user == 1 ? Optional.empty() : Optional.of(length % 2 == 0),
                 new TreeMap<>(Map.of(SeatFeature.QUIET, length % 3 == 0)),
                 new TreeMap<>(length % 5 == 0 ? Map.of(SeatQuantity.PEOPLE, length % 2 + 1) : Map.of()),
-                user == 2 ? Optional.of(new SeatDetails.Closing(closed(now), "Paint")) : Optional.empty(),
+                user == 2 ? Optional.of(new SeatDetails.Closure(closureSlot(now), "Paint")) : Optional.empty(),
                 length % 7 == 0 ? Optional.of(new SeatDetails.Position(user - 1, user)) : Optional.empty(),
                 length % 11 == 0 ? Optional.of(user == 1) : Optional.empty(),
                 from % 4 == 1 ? Optional.of(user == 1 ? "Group" : "silent ") : Optional.empty(),
@@ -351,12 +356,12 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 kind == Kind.CHANGE_USER && length % 7 == 0);
     }
 
-    private SeatCommand person() {
-        return new SeatCommand.LinkPerson(
+    private LibraryCommand linkPerson() {
+        return new LibraryCommand.LinkPerson(
                 new ExternalIdentity("service " + seat % 2, "person " + user),
-                typed("S" + (user + from % 2)),
+                spellingVariant("S" + (user + from % 2)),
                 "Person " + user,
-                UserChange.described(
+                UserChange.ofBasicFields(
                         Optional.empty(),
                         length % 2 == 1 ? Optional.of(Role.of(length % 4 == 1)) : Optional.empty(),
                         length % 5 == 0 ? Optional.of("doctoral") : Optional.empty()),
@@ -382,7 +387,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 Library.hour(100_000));
     }
 
-    private SeatCommand openingHours(Instant now) {
+    private LibraryCommand openingHours(Instant now) {
         LocalDate today = now.atOffset(ZoneOffset.UTC).toLocalDate();
         var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
         if (length % 3 == 0) {
@@ -394,10 +399,10 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
             var noon = List.of(new OpenSpan(600, 840));
             special.put(today.plusDays(user % 2), new SpecialDay(from > 0 ? List.of() : noon, "Holiday"));
         }
-        return new SeatCommand.SetOpeningHours(
+        return new LibraryCommand.SetOpeningHours(
                 new Scope(branch(), ""),
                 from % 2 == 0
-                        ? Optional.of(new SeatCommand.UsualHours(
+                        ? Optional.of(new LibraryCommand.UsualHours(
                                 user % 2 == 0 ? Optional.of(zone("a")) : Optional.empty(), week))
                         : Optional.empty(),
                 special,
@@ -411,25 +416,25 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     }
 
     /** Returns a command to join the waitlist for any time, a specific moment or a time span. */
-    private SeatCommand join(Instant now) {
+    private LibraryCommand join(Instant now) {
         Slot slot = slot(now);
         Optional<SeatId> wanted = length % 2 == 0 ? Optional.of(new SeatId(seat)) : Optional.empty();
         Optional<Instant> desired = length % 3 == 0 ? Optional.empty() : Optional.of(slot.start());
         Optional<Instant> end = length % 3 == 1 ? Optional.of(slot.end()) : Optional.empty();
-        return new SeatCommand.JoinWaitlist(
-                new UserId(user), wanted, branch(), desired, end, from % 3 == 2 ? typed("Silent") : "");
+        return new LibraryCommand.JoinWaitlist(
+                new UserId(user), wanted, branch(), desired, end, from % 3 == 2 ? spellingVariant("Silent") : "");
     }
 
     String branch() {
         return switch (seat % 3) {
             case 0 -> "";
-            case 1 -> typed("Main");
+            case 1 -> spellingVariant("Main");
             default -> "Science";
         };
     }
 
     /** Returns the name, sometimes in lower case or with a trailing space. */
-    private String typed(String name) {
+    private String spellingVariant(String name) {
         return switch (Math.floorMod(from, 5)) {
             case 2 -> name.toLowerCase(Locale.ROOT);
             case 3 -> name + " ";

@@ -1,11 +1,11 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Behaviour;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -17,7 +17,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Tuple;
 
-/** Generates an endless sequence of the {@link Step}s of {@link SeatProperties} from a seed. */
+/** Generates an endless sequence of the {@link Step}s of {@link LibraryProperties} from a seed. */
 public final class StepGenerator implements CommandGenerator {
 
     public static final Policy POLICY = Limits.forProperties();
@@ -26,40 +26,42 @@ public final class StepGenerator implements CommandGenerator {
     private static final int JQWIK_SIZE = 1_000;
     private static final int STEPS_PER_IMPORT = 15;
     private static final Arbitrary<List<Step>> LISTS =
-            Arbitraries.frequencyOf(Tuple.of(1, Step.lists(STEPS_MAX)), Tuple.of(2, NewerSteps.lists(STEPS_MAX)));
+            Arbitraries.frequencyOf(Tuple.of(1, Step.lists(STEPS_MAX)), Tuple.of(2, EpisodeGenerator.lists(STEPS_MAX)));
 
-    private final Random dice;
-    private final Random importDice; // separate, so that imports don't change the steps of a seed
+    private final Random random;
+    private final Random importRandom; // separate, so that imports don't change the steps of a seed
     private final Level firstLevel;
     private final Deque<Step> steps = new ArrayDeque<>();
 
     public StepGenerator(long seed) {
-        dice = new Random(seed);
-        importDice = new Random(~seed);
-        firstLevel = dice.nextBoolean() ? Level.NEWEST : Level.values()[dice.nextInt(1, Level.values().length)];
+        random = new Random(seed);
+        importRandom = new Random(~seed);
+        firstLevel = random.nextBoolean() ? Level.NEWEST : Level.values()[random.nextInt(1, Level.values().length)];
     }
 
     @Override
-    public List<SeatCommand> setup() {
-        return Stream.concat(Stream.of(new SeatCommand.RaiseLevel(firstLevel, 0)), SeatChecks.setup().stream())
+    public List<LibraryCommand> setup() {
+        return Stream.concat(Stream.of(new LibraryCommand.RaiseLevel(firstLevel, 0)), RuleInvariants.setup().stream())
                 .toList();
     }
 
     @Override
-    public Drawn next(SeatState state, Instant now) {
+    public GeneratedCommand next(LibraryState state, Instant now) {
         while (steps.isEmpty()) {
-            steps.addAll(draw(dice));
+            steps.addAll(sampleSteps(random));
         }
-        if (state.has(Behaviour.FULL_RESERVATION_IMPORTS) && importDice.nextInt(STEPS_PER_IMPORT) == 0) {
-            return new Drawn(Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importDice));
+        if (state.has(Behaviour.FULL_RESERVATION_IMPORTS) && importRandom.nextInt(STEPS_PER_IMPORT) == 0) {
+            return new GeneratedCommand(
+                    Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importRandom));
         }
         Step step = steps.poll();
-        return new Drawn(step.pauses(), step.asks(), step.command(now.plus(step.pauses()), state.lastIds()));
+        return new GeneratedCommand(
+                step.delay(), step.toActor(), step.command(now.plus(step.delay()), state.lastIds()));
     }
 
     // Draws one step list. Only {@code sample()} works both inside and outside a property, but it takes no seed, so the
     // generator is wrapped. Synchronized because jqwik's caches are not thread-safe.
-    private static synchronized List<Step> draw(Random dice) {
+    private static synchronized List<Step> sampleSteps(Random dice) {
         return Arbitraries.fromGenerator(unseeded -> LISTS.generator(JQWIK_SIZE).next(dice))
                 .sample();
     }

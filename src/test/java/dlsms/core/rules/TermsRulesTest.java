@@ -9,15 +9,15 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.AllocationCommand;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.LoanCommand;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.Slot;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,8 +50,8 @@ class TermsRulesTest {
                         ann.reservesAny(morning, anyIn("")),
                         ann.sitsDown(DESK, morning.end()),
                         ann.confirms(room),
-                        ann.enters(afternoon, anyIn("")),
-                        ann.does(new SeatCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty())),
+                        ann.entersDraw(afternoon, anyIn("")),
+                        ann.does(new LibraryCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty())),
                         ann.does(new AllocationCommand.Apply(1, "code", List.of(), true)),
                         ann.does(new AllocationCommand.Accept(1, ann.id(), 0, false)),
                         ann.does(new LoanCommand.ExtendLoan(1, Optional.empty()))))
@@ -63,7 +63,7 @@ class TermsRulesTest {
     void staffCanReserveForAUserWhoHasNotAccepted() {
         set("Be quiet.", false);
         accepted(ann.checksIn(accepted(library.reserve(1, 1, morning))));
-        assertThat(ann.standing().access().terms()).isEmpty();
+        assertThat(ann.details().access().terms()).isEmpty();
     }
 
     @Test
@@ -83,7 +83,7 @@ class TermsRulesTest {
     void earlierWaitlistEntryGetsItsOfferAndTakingItNeedsTheTerms() {
         campus.sets("{hold_minutes: 15}");
         Reservation taken = accepted(ben.reserves(DESK, afternoon));
-        ann.does(new SeatCommand.JoinWaitlist(
+        ann.does(new LibraryCommand.JoinWaitlist(
                 ann.id(), Optional.of(DESK), "Main", Optional.of(afternoon.start()), Optional.of(afternoon.end()), ""));
         set("Be quiet.", false);
         accepted(ben.cancels(taken));
@@ -96,7 +96,7 @@ class TermsRulesTest {
     @Test
     void earlierDrawEntryCanWin() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        ann.enters(campus.from("2026-03-03 09:00", "13:00"), anyIn(""));
+        ann.entersDraw(campus.from("2026-03-03 09:00", "13:00"), anyIn(""));
         set("Be quiet.", false);
         campus.waitsUntil("18:00");
         library.does(new DrawCommand.ServeDraw(1));
@@ -132,9 +132,9 @@ class TermsRulesTest {
         annAccepts(1);
         campus.waitsUntil("09:00");
         annAccepts(1);
-        assertThat(ann.standing().access().terms().orElseThrow().time()).isEqualTo(morning.start());
-        library.does(new SeatCommand.EraseUser(ann.id()));
+        assertThat(ann.details().access().terms().orElseThrow().time()).isEqualTo(morning.start());
+        library.does(new LibraryCommand.EraseUser(ann.id()));
         refused(Refusal.ACCOUNT_UNKNOWN, annAccepts(1));
-        assertThat(ann.standing().access().terms()).isEmpty();
+        assertThat(ann.details().access().terms()).isEmpty();
     }
 }

@@ -5,11 +5,11 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.minutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.command.LibraryCommand;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class TickTest {
         library.waitUntil(minutes(75, 0).start());
         assertThat(library.tick()).isEqualTo(new Outcome.Done());
         assertThat(library.status(reservation)).contains(Status.NO_SHOW);
-        assertThat(library.state.liveReservations()).isZero();
+        assertThat(library.state.liveReservationCount()).isZero();
     }
 
     @Test
@@ -89,6 +89,7 @@ class TickTest {
 
     @Test
     void studentsCannotSendATick() {
-        assertThat(library.does(Library.student(1), new SeatCommand.Tick())).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.does(Library.student(1), new LibraryCommand.Tick()))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 }

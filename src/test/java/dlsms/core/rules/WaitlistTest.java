@@ -6,20 +6,20 @@ import static dlsms.core.rules.Library.minutes;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,7 @@ class WaitlistTest {
                 Optional.empty(),
                 "");
 
-        Outcome outcome = library.does(new SeatCommand.JoinWaitlist(
+        Outcome outcome = library.does(new LibraryCommand.JoinWaitlist(
                 new UserId(1), Optional.of(new SeatId(2)), "Elsewhere", Optional.of(hour(5))));
 
         assertThat(outcome).isEqualTo(new Outcome.WaitlistJoined(expected));
@@ -65,38 +65,39 @@ class WaitlistTest {
         library.waits(1, 1);
         WaitlistEntry other = library.waits(2, 1);
         library.cancel(given);
-        assertThat(library.told()).containsExactly(other.id());
+        assertThat(library.notifiedEntries()).containsExactly(other.id());
     }
 
     @Test
     void expiredOfferPassesToTheNextUserIfTheSeatIsStillFree() {
-        library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
-        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 10))));
+        library.does(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
+        library.does(new LibraryCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(
+                new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 10))));
         Reservation given = library.reserved(1, 1, hours(5, 6));
         WaitlistEntry first = library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         WaitlistEntry third = library.waits(1, 1);
         library.cancel(given);
-        assertThat(library.told()).containsExactly(first.id());
+        assertThat(library.notifiedEntries()).containsExactly(first.id());
 
         library.later(Duration.ofMinutes(9));
         library.tick();
-        assertThat(library.told()).containsExactly(first.id());
+        assertThat(library.notifiedEntries()).containsExactly(first.id());
         library.later(Duration.ofMinutes(1));
         assertThat(library.state.nextDue()).contains(library.now());
         library.tick();
-        assertThat(library.told()).containsExactly(first.id(), second.id());
+        assertThat(library.notifiedEntries()).containsExactly(first.id(), second.id());
 
         library.reserved(3, 1, hours(5, 6));
         library.later(Duration.ofMinutes(10));
         library.tick();
-        assertThat(library.told()).as("it is taken").doesNotContain(third.id());
+        assertThat(library.notifiedEntries()).as("it is taken").doesNotContain(third.id());
     }
 
     @Test
     void joiningRequiresASeatOrABranch() {
-        var neither = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), " ", Optional.empty());
+        var neither = new LibraryCommand.JoinWaitlist(new UserId(1), Optional.empty(), " ", Optional.empty());
 
         assertThat(library.does(neither)).isEqualTo(Refusal.SEAT_OR_BRANCH_NEEDED.rejected());
         assertThat(library.waits(1, "Main").branch()).isEqualTo("Main");
@@ -104,10 +105,10 @@ class WaitlistTest {
 
     @Test
     void joiningRequiresAKnownUserAndSeat() {
-        assertThat(library.does(
-                        new SeatCommand.JoinWaitlist(new UserId(9), Optional.of(new SeatId(9)), "", Optional.empty())))
+        assertThat(library.does(new LibraryCommand.JoinWaitlist(
+                        new UserId(9), Optional.of(new SeatId(9)), "", Optional.empty())))
                 .isEqualTo(Refusal.USER_UNKNOWN.rejected());
-        assertThat(library.does(new SeatCommand.JoinWaitlist(
+        assertThat(library.does(new LibraryCommand.JoinWaitlist(
                         new UserId(1), Optional.of(new SeatId(-9)), "Main", Optional.empty())))
                 .isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
     }
@@ -116,18 +117,18 @@ class WaitlistTest {
     void leavingRemovesTheEntry() {
         WaitlistEntry entry = library.waits(1, 1);
 
-        assertThat(library.does(student(2), new SeatCommand.LeaveWaitlist(entry.id())))
+        assertThat(library.does(student(2), new LibraryCommand.LeaveWaitlist(entry.id())))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(library.does(student(1), new SeatCommand.LeaveWaitlist(entry.id())))
+        assertThat(library.does(student(1), new LibraryCommand.LeaveWaitlist(entry.id())))
                 .isEqualTo(new Outcome.WaitlistLeft(entry));
-        assertThat(library.does(student(1), new SeatCommand.LeaveWaitlist(entry.id())))
+        assertThat(library.does(student(1), new LibraryCommand.LeaveWaitlist(entry.id())))
                 .isEqualTo(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected());
-        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
     }
 
     @Test
     void studentCannotJoinForAnotherUser() {
-        var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
+        var command = new LibraryCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
 
         assertThat(library.does(student(2), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
@@ -138,12 +139,12 @@ class WaitlistTest {
         WaitlistEntry younger = library.waits(2, 1);
         WaitlistEntry ofOtherSeat = library.waits(2, 2);
 
-        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "Come")))
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
                 .isEqualTo(new Outcome.Notified(younger.notifiedAt(library.now()), "S2", "Come"));
-        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "")))
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "")))
                 .isEqualTo(
                         new Outcome.Notified(ofBranch.notifiedAt(library.now()), "S1", "A seat has become available"));
-        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
         assertThat(library.state.waitlistEntry(ofOtherSeat.id())).contains(ofOtherSeat);
     }
 
@@ -151,15 +152,16 @@ class WaitlistTest {
     void notificationByStaffIgnoresRequestedTimes() {
         WaitlistEntry entry = library.waits(1, 1, hour(-5));
 
-        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "Come")))
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
                 .isEqualTo(new Outcome.Notified(entry.notifiedAt(library.now()), "S1", "Come"));
     }
 
     @Test
     void onlyStaffCanNotifyAndOnlyForExistingSeats() {
-        assertThat(library.does(student(1), new SeatCommand.Notify(new SeatId(1), "")))
+        assertThat(library.does(student(1), new LibraryCommand.Notify(new SeatId(1), "")))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(library.does(new SeatCommand.Notify(new SeatId(9), ""))).isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(9), "")))
+                .isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
     }
 
     @Test
@@ -173,8 +175,8 @@ class WaitlistTest {
         WaitlistEntry notified = older.notifiedAt(library.now());
         assertThat(library.events)
                 .endsWith(
-                        SeatEvent.Changed.updated(Cause.CANCELLED, reservation, library.asCancelled(reservation)),
-                        SeatEvent.WaiterNotified.of(older, notified, new SeatId(1), "A seat has become available"));
+                        LibraryEvent.Changed.updated(Cause.CANCELLED, reservation, library.asCancelled(reservation)),
+                        LibraryEvent.WaiterNotified.of(older, notified, new SeatId(1), "A seat has become available"));
         assertThat(library.state.waitlistEntry(older.id())).contains(notified);
     }
 
@@ -188,7 +190,7 @@ class WaitlistTest {
 
         library.cancel(reservation);
 
-        assertThat(library.told()).containsExactly(fitting.id());
+        assertThat(library.notifiedEntries()).containsExactly(fitting.id());
     }
 
     @Test
@@ -201,7 +203,7 @@ class WaitlistTest {
 
         library.cancel(reservation);
 
-        assertThat(library.told()).containsExactly(later.id());
+        assertThat(library.notifiedEntries()).containsExactly(later.id());
     }
 
     @Test
@@ -212,11 +214,11 @@ class WaitlistTest {
         WaitlistEntry ofSeat = library.waits(2, 1);
 
         library.cancel(reservation);
-        assertThat(library.told()).containsExactly(ofSeat.id());
+        assertThat(library.notifiedEntries()).containsExactly(ofSeat.id());
         library.cancel(library.reserved(1, 1, hours(1, 3)));
-        assertThat(library.told()).containsExactly(ofSeat.id(), ofBranch.id());
+        assertThat(library.notifiedEntries()).containsExactly(ofSeat.id(), ofBranch.id());
         library.cancel(library.reserved(1, 1, hours(1, 3)));
-        assertThat(library.told()).containsExactly(ofSeat.id(), ofBranch.id());
+        assertThat(library.notifiedEntries()).containsExactly(ofSeat.id(), ofBranch.id());
     }
 
     @Test
@@ -224,15 +226,15 @@ class WaitlistTest {
         library.reserved(1, 1, hours(0, 3));
         library.reserved(1, 2, hours(0, 3));
         WaitlistEntry first = library.waits(2, "Main");
-        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
-        library.does(new SeatCommand.Register("S4", "Dan", "hash", Role.STUDENT));
+        library.does(new LibraryCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(new LibraryCommand.Register("S4", "Dan", "hash", Role.STUDENT));
         WaitlistEntry second = library.waits(3, "Main");
         library.waits(4, "Main");
         library.waitUntil(minutes(15, 0).start());
 
         library.tick();
 
-        assertThat(library.told()).containsExactly(first.id(), second.id());
+        assertThat(library.notifiedEntries()).containsExactly(first.id(), second.id());
     }
 
     @Test
@@ -242,7 +244,7 @@ class WaitlistTest {
         library.waitUntil(minutes(15, 0).start());
         library.tick();
 
-        assertThat(library.told()).isEmpty();
+        assertThat(library.notifiedEntries()).isEmpty();
     }
 
     @Test
@@ -252,7 +254,7 @@ class WaitlistTest {
         library.waitUntil(hour(3));
         library.tick();
 
-        assertThat(library.told()).isEmpty();
+        assertThat(library.notifiedEntries()).isEmpty();
     }
 
     @Test
@@ -260,10 +262,10 @@ class WaitlistTest {
         var small = Library.open(Limits.waitlist(2));
         WaitlistEntry first = small.waits(1, 1);
         small.waits(1, 2);
-        var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
+        var command = new LibraryCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
         assertThat(small.does(command)).isEqualTo(Refusal.limitReached("waitlistEntriesPerUserMax", 2));
 
-        small.does(new SeatCommand.Notify(new SeatId(1), ""));
+        small.does(new LibraryCommand.Notify(new SeatId(1), ""));
         assertThat(small.does(command)).isInstanceOf(Outcome.WaitlistJoined.class);
         assertThat(small.state.waitlistEntry(first.id())).isEmpty();
         assertThat(small.state.waitlistOf(new UserId(1))).hasSize(2);
@@ -272,18 +274,19 @@ class WaitlistTest {
     @Test
     void totalNumberOfEntriesIsLimited() {
         var small = Library.open(Limits.waitlist(1));
-        small.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        small.does(new LibraryCommand.Register("S3", "Cem", "hash", Role.STUDENT));
         small.waits(1, 1);
         small.waits(2, 1);
 
-        assertThat(small.does(new SeatCommand.JoinWaitlist(new UserId(3), Optional.empty(), "Main", Optional.empty())))
+        assertThat(small.does(
+                        new LibraryCommand.JoinWaitlist(new UserId(3), Optional.empty(), "Main", Optional.empty())))
                 .isEqualTo(Refusal.limitReached("waitlistEntriesMax", 2));
     }
 
     @Test
     void joiningIsRefusedWhenIdsAreExhausted() {
         library.state.restore(new LastIds(2, 2, 0, Integer.MAX_VALUE));
-        var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
+        var command = new LibraryCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
 
         assertThat(library.does(command)).isEqualTo(Refusal.limitReached("waitlistNumbersMax", Integer.MAX_VALUE));
     }

@@ -4,14 +4,14 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,11 +25,11 @@ class WeekRulesTest {
     private final Library library = Library.open();
 
     private void rule(BookingRule rule, int value) {
-        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
+        library.does(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
     }
 
     private Outcome reserve(Slot slot) {
-        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(1), slot));
+        return library.does(student(1), new LibraryCommand.Reserve(new UserId(1), new SeatId(1), slot));
     }
 
     private void use(Slot slot) {
@@ -51,7 +51,7 @@ class WeekRulesTest {
         assertThat(reserve(thursday))
                 .isEqualTo(Refusal.WEEK_TOO_LONG
                         .rejected(300)
-                        .from(hours(7 * DAY - 8, 0).start()));
+                        .retryableFrom(hours(7 * DAY - 8, 0).start()));
         assertThat(reserve(hours(3 * DAY + 4, 3 * DAY + 5))).isInstanceOf(Outcome.Reserved.class);
         assertThat(reserve(hours(7 * DAY, 7 * DAY + 5)))
                 .as("the next week has its own")
@@ -66,7 +66,7 @@ class WeekRulesTest {
         assertThat(reserve(hours(2 * DAY, 2 * DAY + 1)))
                 .isEqualTo(Refusal.WEEK_HAS_ENOUGH
                         .rejected(2)
-                        .from(hours(7 * DAY - 8, 0).start()));
+                        .retryableFrom(hours(7 * DAY - 8, 0).start()));
         assertThat(library.reserve(1, 1, hours(2 * DAY, 2 * DAY + 1)))
                 .as("by staff")
                 .isInstanceOf(Outcome.Reserved.class);

@@ -9,12 +9,12 @@ import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.ReservationFigures;
-import dlsms.core.seat.value.Figure;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationFigures;
+import dlsms.core.model.value.Figure;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -37,7 +37,9 @@ class WholeStayTest {
     private List<Long> report() {
         var sums = new TreeMap<Figure, Long>();
         var figures = new ReservationFigures(
-                Calendar.ALWAYS, library.now(), (day, figure, key, amount) -> sums.merge(figure, amount, Long::sum));
+                Calendar.ALWAYS_OPEN,
+                library.now(),
+                (day, figure, key, amount) -> sums.merge(figure, amount, Long::sum));
         library.reservations().forEach(figures::add);
         return Stream.of(Figure.RESERVATIONS, Figure.USED, Figure.CANCELLED)
                 .map(figure -> sums.getOrDefault(figure, 0L))

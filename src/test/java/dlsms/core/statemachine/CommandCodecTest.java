@@ -9,23 +9,23 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.CommandIdentity;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.Request;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.SeatCommands;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
 import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.raft.LogEntry;
 import java.nio.ByteBuffer;
@@ -47,31 +47,31 @@ class CommandCodecTest {
     private static final Actor ACTOR = new Actor(USER, Role.STAFF, "S7");
 
     /** At least one command of each type, as {@link #examplesCoverEveryCommandType} checks. */
-    private static final List<SeatCommand> COMMANDS = Stream.concat(
+    private static final List<LibraryCommand> COMMANDS = Stream.concat(
                     SeatCommands.ofEachKind(NOON).stream(),
                     Stream.of(
-                            new SeatCommand.InitializeCluster(new Cluster("c1", "a secret".getBytes())),
-                            new SeatCommand.Register("S1", "Zoë \u0000 名", "$2b$12$hash", Role.STAFF),
-                            new SeatCommand.AddSeat("", "", false, true, false),
-                            new SeatCommand.Reserve(
+                            new LibraryCommand.InitializeCluster(new Cluster("c1", "a secret".getBytes())),
+                            new LibraryCommand.Register("S1", "Zoë \u0000 名", "$2b$12$hash", Role.STAFF),
+                            new LibraryCommand.AddSeat("", "", false, true, false),
+                            new LibraryCommand.Reserve(
                                     new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),
-                            new SeatCommand.Reserve(
-                                    USER, SEAT, new Slot(NOON, NOON), false, new PartyWish(1, List.of(), "研讨")),
-                            new SeatCommand.ReserveAny(
-                                    new SeatWish(
+                            new LibraryCommand.Reserve(
+                                    USER, SEAT, new Slot(NOON, NOON), false, new PartyRequest(1, List.of(), "研讨")),
+                            new LibraryCommand.ReserveAny(
+                                    new SeatCriteria(
                                             USER,
                                             new Slot(NOON, NOON),
                                             List.of(SeatPreference.of(SEAT)),
-                                            PartyWish.ALONE),
+                                            PartyRequest.ALONE),
                                     2,
                                     true),
-                            new SeatCommand.Cancel(new ReservationId(0)),
-                            new SeatCommand.JoinWaitlist(USER, Optional.of(SEAT), "", Optional.of(Instant.EPOCH)),
-                            new SeatCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
-                            new SeatCommand.Notify(SEAT, "free\nnow"),
-                            new SeatCommand.Operation("x".repeat(65_536), "client-1"),
-                            new SeatCommand.EndSeatReport(new SeatId(1), true),
-                            new SeatCommand.SetPicture(
+                            new LibraryCommand.Cancel(new ReservationId(0)),
+                            new LibraryCommand.JoinWaitlist(USER, Optional.of(SEAT), "", Optional.of(Instant.EPOCH)),
+                            new LibraryCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
+                            new LibraryCommand.Notify(SEAT, "free\nnow"),
+                            new LibraryCommand.Operation("x".repeat(65_536), "client-1"),
+                            new LibraryCommand.EndSeatReport(new SeatId(1), true),
+                            new LibraryCommand.SetPicture(
                                     new Scope("Main", "Hall"),
                                     Optional.of(SEAT),
                                     new Picture.Change(
@@ -79,15 +79,15 @@ class CommandCodecTest {
                                                     new Picture.File("ab", 2, 4, 3),
                                                     new Picture.Content("image/png", ByteBuffer.wrap(new byte[2])))),
                                             new TreeMap<>(Map.of("de", "Hell")))),
-                            new SeatCommand.ChooseMessages(USER, new TreeMap<>(), false, Optional.of("pt-BR")),
+                            new LibraryCommand.ChooseMessages(USER, new TreeMap<>(), false, Optional.of("pt-BR")),
                             new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
                             new PrivacyCommand.AcceptTerms(1, "de"),
-                            new SeatCommand.SetRetention(-1)))
+                            new LibraryCommand.SetRetention(-1)))
             .toList();
 
     @Test
     void examplesCoverEveryCommandType() {
-        var kinds = Stream.of(SeatCommand.class, PresenceCommand.class, PartyCommand.class)
+        var kinds = Stream.of(LibraryCommand.class, PresenceCommand.class, PartyCommand.class)
                 .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
                 .filter(type -> !type.isInterface());
         assertThat(COMMANDS).extracting(Object::getClass).contains(kinds.toArray(Class[]::new));
@@ -95,10 +95,10 @@ class CommandCodecTest {
 
     @Test
     void commandsSurviveARoundTrip() {
-        for (SeatCommand command : COMMANDS) {
+        for (LibraryCommand command : COMMANDS) {
             var request = new Request("request-1", ACTOR, command);
             assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
-            var explained = new Request("", ACTOR.because("it is broken"), command);
+            var explained = new Request("", ACTOR.withReason("it is broken"), command);
             assertThat(CommandCodec.decode(CommandCodec.encode(explained))).isEqualTo(explained);
         }
     }
@@ -106,27 +106,27 @@ class CommandCodecTest {
     /** Two nodes may run different versions, and retries of a command may span an upgrade. */
     @Test
     void commandIdentityIgnoresActorAndRequestId() {
-        for (SeatCommand command : COMMANDS) {
+        for (LibraryCommand command : COMMANDS) {
             byte[] alone = identity("", new Actor(new UserId(0), Role.STUDENT, ""), command);
             assertThat(identity("request-1", ACTOR, command)).isEqualTo(alone);
             assertThat(identity("r".repeat(300), Actor.SYSTEM, command)).isEqualTo(alone);
-            boolean drawn = command instanceof SeatCommand.Register
-                    || command instanceof SeatCommand.InitializeCluster
-                    || command instanceof SeatCommand.SetTimeBack
-                    || command instanceof SeatCommand.SetPassword
+            boolean drawn = command instanceof LibraryCommand.Register
+                    || command instanceof LibraryCommand.InitializeCluster
+                    || command instanceof LibraryCommand.SetTimeBack
+                    || command instanceof LibraryCommand.SetPassword
                     || hasProof(command);
             assertThat(CommandCodec.decode(alone).command().equals(command)).isEqualTo(!drawn);
         }
     }
 
     /** Returns whether the command has a proof or a list of recent reservations, which may differ between retries. */
-    private static boolean hasProof(SeatCommand command) {
+    private static boolean hasProof(LibraryCommand command) {
         return switch (command) {
-            case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
-            case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
-            case SeatCommand.Move move -> move.proof().isPresent();
-            case SeatCommand.ReportProblem report -> report.proof().isPresent();
-            case SeatCommand.Undo undo -> undo.proof().isPresent();
+            case LibraryCommand.CheckIn checkIn -> checkIn.proof().isPresent();
+            case LibraryCommand.SitDown sitDown -> sitDown.proof().isPresent();
+            case LibraryCommand.Move move -> move.proof().isPresent();
+            case LibraryCommand.ReportProblem report -> report.proof().isPresent();
+            case LibraryCommand.Undo undo -> undo.proof().isPresent();
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
             default -> command instanceof PresenceCommand.Arrive || command instanceof PresenceCommand.PassGate;
         };
@@ -134,30 +134,30 @@ class CommandCodecTest {
 
     @Test
     void commandIdentityIgnoresRandomValues() {
-        var register = new SeatCommand.Register("S1", "Ann", "$2b$12$one", Role.STUDENT);
-        var again = new SeatCommand.Register("S1", "Ann", "$2b$12$other", Role.STUDENT);
+        var register = new LibraryCommand.Register("S1", "Ann", "$2b$12$one", Role.STUDENT);
+        var again = new LibraryCommand.Register("S1", "Ann", "$2b$12$other", Role.STUDENT);
         assertThat(identity("r", ACTOR, register)).isEqualTo(identity("r", ACTOR, again));
-        var other = new SeatCommand.Register("S2", "Ann", "$2b$12$one", Role.STUDENT);
+        var other = new LibraryCommand.Register("S2", "Ann", "$2b$12$one", Role.STUDENT);
         assertThat(identity("r", ACTOR, register)).isNotEqualTo(identity("r", ACTOR, other));
-        var found = new SeatCommand.InitializeCluster(new Cluster("c1", new byte[] {1}));
-        var foundAgain = new SeatCommand.InitializeCluster(new Cluster("c2", new byte[] {2}));
+        var found = new LibraryCommand.InitializeCluster(new Cluster("c1", new byte[] {1}));
+        var foundAgain = new LibraryCommand.InitializeCluster(new Cluster("c2", new byte[] {2}));
         assertThat(identity("r", ACTOR, found)).isEqualTo(identity("r", ACTOR, foundAgain));
 
-        var back = new SeatCommand.SetTimeBack(Instant.parse("2026-02-03T10:00:00Z"));
-        var backAgain = new SeatCommand.SetTimeBack(Instant.parse("2026-02-03T10:00:09Z"));
+        var back = new LibraryCommand.SetTimeBack(Instant.parse("2026-02-03T10:00:00Z"));
+        var backAgain = new LibraryCommand.SetTimeBack(Instant.parse("2026-02-03T10:00:09Z"));
         assertThat(identity("r", ACTOR, back)).isEqualTo(identity("r", ACTOR, backAgain));
     }
 
-    private static byte[] identity(String requestId, Actor actor, SeatCommand command) {
+    private static byte[] identity(String requestId, Actor actor, LibraryCommand command) {
         var request = new Request(requestId, actor, command);
         return CommandIdentity.of(CommandCodec.encode(request), request);
     }
 
     @Test
     void outOfRangeInstantsAreClamped() {
-        var command = new SeatCommand.Reserve(USER, SEAT, new Slot(Instant.MIN, Instant.MAX));
+        var command = new LibraryCommand.Reserve(USER, SEAT, new Slot(Instant.MIN, Instant.MAX));
         var decoded = CommandCodec.decode(CommandCodec.encode(new Request("", ACTOR, command)));
-        Slot slot = ((SeatCommand.Reserve) decoded.command()).slot();
+        Slot slot = ((LibraryCommand.Reserve) decoded.command()).slot();
         assertThat(slot.start()).isBefore(Instant.parse("-9999-01-01T00:00:00Z"));
         assertThat(slot.end()).isAfter(Instant.parse("9999-12-31T00:00:00Z"));
         assertThat(CommandCodec.decode(CommandCodec.encode(decoded))).isEqualTo(decoded);
@@ -166,7 +166,7 @@ class CommandCodecTest {
     @Test
     void commandDescriptionIsOneLineWithoutSecrets() {
         var log = new CommittedLog();
-        for (SeatCommand command : COMMANDS) {
+        for (LibraryCommand command : COMMANDS) {
             String text = CommandCodec.describe(log.add(new Request("", ACTOR, command)));
             assertThat(text)
                     .isNotBlank()
@@ -178,21 +178,21 @@ class CommandCodecTest {
         }
         assertThat(CommandCodec.describe(log.add(LogEntry.Kind.NOOP, new byte[0])))
                 .isEqualTo("noop");
-        assertThat(CommandCodec.describe(log.add(new SeatCommand.Tick()))).isEqualTo("tick by system");
-        assertThat(CommandCodec.describe(log.add(new SeatCommand.SetRetention(30))))
+        assertThat(CommandCodec.describe(log.add(new LibraryCommand.Tick()))).isEqualTo("tick by system");
+        assertThat(CommandCodec.describe(log.add(new LibraryCommand.SetRetention(30))))
                 .isEqualTo("keep history for 30 days by system");
     }
 
     @Test
     void fieldsAndCommandsFromALaterReleaseAreReportedAsUnknown() {
-        for (SeatCommand command : COMMANDS) {
+        for (LibraryCommand command : COMMANDS) {
             byte[] encoded = CommandCodec.encode(new Request("r", ACTOR, command));
-            assertThat(CommandCodec.knows(encoded)).as(command.toString()).isTrue();
+            assertThat(CommandCodec.supports(encoded)).as(command.toString()).isTrue();
             byte[] withOneFieldMore = Arrays.copyOf(encoded, encoded.length + 3);
             withOneFieldMore[encoded.length] = (byte) 0xF8; // field 31, a varint
             withOneFieldMore[encoded.length + 1] = 0x01;
             withOneFieldMore[encoded.length + 2] = 0x05;
-            assertThat(CommandCodec.knows(withOneFieldMore)).isFalse();
+            assertThat(CommandCodec.supports(withOneFieldMore)).isFalse();
         }
         byte[] unknownKind = dlsms.wire.command.Command.newBuilder()
                 .setActor(dlsms.wire.command.Actor.getDefaultInstance())
@@ -205,8 +205,8 @@ class CommandCodecTest {
                         .build())
                 .build()
                 .toByteArray();
-        assertThat(CommandCodec.knows(unknownKind)).isFalse();
-        assertThat(CommandCodec.knows(new byte[] {1, 2, 3})).isFalse();
+        assertThat(CommandCodec.supports(unknownKind)).isFalse();
+        assertThat(CommandCodec.supports(new byte[] {1, 2, 3})).isFalse();
         assertThatThrownBy(() -> CommandCodec.decode(unknownKind))
                 .isInstanceOf(NodeTooOldException.class)
                 .hasMessageContaining("upgrade it");

@@ -2,8 +2,8 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import java.time.Duration;
@@ -29,11 +29,11 @@ final class CommittedLog {
         return clock;
     }
 
-    LogEntry add(SeatCommand command) {
+    LogEntry add(LibraryCommand command) {
         return add(new Request("", Actor.SYSTEM, command));
     }
 
-    LogEntry add(String requestId, SeatCommand command) {
+    LogEntry add(String requestId, LibraryCommand command) {
         return add(new Request(requestId, Actor.SYSTEM, command));
     }
 

@@ -2,23 +2,23 @@ package dlsms.core.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Policy;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.FolderVerification;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,14 +51,14 @@ class ErasedRoomAnswersTest {
     @BeforeEach
     void addHistory() {
         var question = new TreeMap<>(Map.of(BookingRule.ROOM_QUESTION, "Purpose?"));
-        log.add(new SeatCommand.RaiseLevel(Level.NEWEST, 0));
-        log.add(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
-        log.add(new SeatCommand.Register("S2", "Ben", "hash", Role.STUDENT));
-        log.add(new SeatCommand.AddSeat("Main", "Rooms", true, true, false));
-        log.add(new SeatCommand.SetBookingRules(
+        log.add(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+        log.add(new LibraryCommand.Register("S1", "Ann", "hash", Role.STUDENT));
+        log.add(new LibraryCommand.Register("S2", "Ben", "hash", Role.STUDENT));
+        log.add(new LibraryCommand.AddSeat("Main", "Rooms", true, true, false));
+        log.add(new LibraryCommand.SetBookingRules(
                 Scope.ALL, new TreeMap<>(), new RuleTerms(question, Optional.empty(), "")));
-        log.add(new SeatCommand.Cancel(reserve(BEN)));
-        log.add(new SeatCommand.Cancel(reserve(ANN)));
+        log.add(new LibraryCommand.Cancel(reserve(BEN)));
+        log.add(new LibraryCommand.Cancel(reserve(ANN)));
         useRoom();
         log.add(new AccountCommand.EndAccounts(List.of(ANN), 1));
         log.after(Duration.ofDays(3));
@@ -67,19 +67,20 @@ class ErasedRoomAnswersTest {
 
     private ReservationId reserve(UserId user) {
         var slot = new Slot(log.clock(), log.clock().plus(HOUR));
-        log.add(new SeatCommand.Reserve(user, new SeatId(1), slot, false, new PartyWish(1, List.of(), "Seminar")));
+        log.add(new LibraryCommand.Reserve(
+                user, new SeatId(1), slot, false, new PartyRequest(1, List.of(), "Seminar")));
         return new ReservationId(++reservations);
     }
 
     private void useRoom() {
-        log.add(new SeatCommand.CheckIn(reserve(ANN)));
-        log.after(HOUR).add(new SeatCommand.Tick());
+        log.add(new LibraryCommand.CheckIn(reserve(ANN)));
+        log.after(HOUR).add(new LibraryCommand.Tick());
     }
 
     @Test
     void erasureRemovesOnlyThatUsersAnswers() {
         reserve(ANN);
-        log.add(new SeatCommand.EraseUser(ANN));
+        log.add(new LibraryCommand.EraseUser(ANN));
 
         assertAnswers("Seminar", "", "", "", "");
     }
@@ -94,9 +95,9 @@ class ErasedRoomAnswersTest {
     @Test
     void retentionDeletesOldReservationsAlsoRightAfterAnErasure() {
         List<ReservationId> old = Stream.of(1, 2, 3).map(ReservationId::new).toList();
-        log.add(new SeatCommand.EraseUser(ANN));
-        log.add(new NamesCommand.KeepNames(1));
-        log.add(new NamesCommand.DropNames(Instant.EPOCH, old, List.of(), List.of(), List.of()));
+        log.add(new LibraryCommand.EraseUser(ANN));
+        log.add(new NameRetentionCommand.KeepNames(1));
+        log.add(new NameRetentionCommand.DropNames(Instant.EPOCH, old, List.of(), List.of(), List.of()));
 
         assertAnswers("");
     }
@@ -106,22 +107,22 @@ class ErasedRoomAnswersTest {
         for (int batchSize : List.of(1, 7, log.size())) {
             Path data = folder.resolve("batches-of-" + batchSize);
             try (var database = new RocksDatabase(data, new NodeId("n1"))) {
-                var running = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+                var running = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
                 log.all().stream().gather(Gatherers.windowFixed(batchSize)).forEach(running::apply);
-                var restarted = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+                var restarted = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
 
                 assertThat(answers(running)).containsExactly(expected);
                 assertThat(answers(restarted)).containsExactly(expected);
                 hashes.add(restarted.eventsHash());
             }
-            assertThat(FolderVerification.of(data, command -> {}).problems())
-                    .extracting(FolderVerification.Problem::where)
+            assertThat(FolderVerification.verify(data, command -> {}).problems())
+                    .extracting(FolderVerification.Problem::location)
                     .doesNotContain("live", "past");
         }
         assertThat(hashes).hasSize(1);
     }
 
-    private Stream<String> answers(SeatMachine machine) {
+    private Stream<String> answers(LibraryMachine machine) {
         return IntStream.rangeClosed(1, reservations)
                 .mapToObj(ReservationId::new)
                 .flatMap(id -> machine.state().reservation(id).or(() -> machine.past(id)).stream())

@@ -2,16 +2,16 @@ package dlsms.core.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Policy;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.ChildProcess;
 import dlsms.core.storage.ConsistentView;
-import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.LibraryStore;
+import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.RecoveredState;
 import dlsms.tier.Tier;
 import java.io.BufferedReader;
@@ -35,7 +35,7 @@ class KillTest {
 
     /**
      * Also checks that term and vote never go back, and that the state always matches its applied index (bugs 4, 27).
-     * Kills between two writes happen here only by chance; OthersBugsOfDisksTest tests that case deterministically.
+     * Kills between two writes happen here only by chance; KnownDiskBugsTest tests that case deterministically.
      */
     @Test
     void killedProcessLosesNoAcknowledgedWriteAndItsStateMatchesItsLog() throws Exception {
@@ -77,7 +77,7 @@ class KillTest {
      */
     private long assertHolds(List<String> output) {
         try (var database = new RocksDatabase(folder, KilledWriter.SELF)) {
-            var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
             RecoveredState restored =
                     new RocksLogStore(database).restore(machine.appliedIndex(), Long.MAX_VALUE, Long.MAX_VALUE);
             String holds =
@@ -94,15 +94,15 @@ class KillTest {
 
     /** Checks that replaying all outbox events reproduces the stored state. */
     private static void assertMatchesEvents(RocksDatabase database, long appliedIndex) {
-        var followed = new FollowedRows();
+        var followed = new OutboxReplica();
         assertThat(followed.follow(new Outbox(database), 0)).isEqualTo(appliedIndex);
         try (ConsistentView moment = ConsistentView.open(database)) {
-            assertThat(FollowedRows.of(moment)).isEqualTo(followed);
+            assertThat(OutboxReplica.of(moment)).isEqualTo(followed);
         }
     }
 
-    private static void assertMatchesLog(SeatMachine machine, RecoveredState restored) {
-        var replayed = new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT);
+    private static void assertMatchesLog(LibraryMachine machine, RecoveredState restored) {
+        var replayed = new LibraryMachine(NewestLevel.in(new MemoryLibraryRecords()), Policy.DEFAULT);
         replayed.apply(restored.suffix().subList(0, (int) machine.appliedIndex()));
         assertThat(machine.state().hash()).isEqualTo(replayed.state().hash());
         assertThat(machine.eventsHash()).isEqualTo(replayed.eventsHash());

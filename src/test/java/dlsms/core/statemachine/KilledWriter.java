@@ -2,18 +2,18 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
@@ -33,14 +33,14 @@ final class KilledWriter {
     private static final int ENTRIES_PER_APPEND_MAX = 20;
 
     private final RocksLogStore store;
-    private final SeatMachine machine;
+    private final LibraryMachine machine;
     private final Random random;
     private final List<LogEntry> log = new ArrayList<>();
     private HardState hardState;
 
     private KilledWriter(RocksDatabase database, long seed) {
         store = new RocksLogStore(database);
-        machine = new SeatMachine(NewestLevel.in(new SeatStore(database)), Policy.DEFAULT);
+        machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
         random = new Random(seed);
         RecoveredState restored = store.restore(machine.appliedIndex(), Long.MAX_VALUE, Long.MAX_VALUE);
         log.addAll(restored.suffix());
@@ -95,14 +95,14 @@ final class KilledWriter {
         return new Request(requestId, new Actor(user, Role.STAFF, "staff"), command(user));
     }
 
-    private SeatCommand command(UserId user) {
+    private LibraryCommand command(UserId user) {
         return switch (random.nextInt(8)) {
-            case 0 -> new SeatCommand.Register("S" + random.nextInt(100), "Somebody", "$2b$", Role.STUDENT);
-            case 1 -> new SeatCommand.AddSeat("Main", "Silent", true, false, false);
-            case 2 -> new SeatCommand.Cancel(new ReservationId(1 + random.nextInt(500)));
-            case 3 -> new SeatCommand.JoinWaitlist(user, Optional.empty(), "Main", Optional.empty());
-            case 4 -> new SeatCommand.Tick();
-            default -> new SeatCommand.Reserve(user, new SeatId(1 + random.nextInt(20)), slot());
+            case 0 -> new LibraryCommand.Register("S" + random.nextInt(100), "Somebody", "$2b$", Role.STUDENT);
+            case 1 -> new LibraryCommand.AddSeat("Main", "Silent", true, false, false);
+            case 2 -> new LibraryCommand.Cancel(new ReservationId(1 + random.nextInt(500)));
+            case 3 -> new LibraryCommand.JoinWaitlist(user, Optional.empty(), "Main", Optional.empty());
+            case 4 -> new LibraryCommand.Tick();
+            default -> new LibraryCommand.Reserve(user, new SeatId(1 + random.nextInt(20)), slot());
         };
     }
 

@@ -2,17 +2,17 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
@@ -38,14 +38,14 @@ final class ManyOperations {
     private static final long STAMP_STEP_MICROS = 50_000;
 
     private final RocksLogStore store;
-    private final SeatMachine machine;
+    private final LibraryMachine machine;
     private final List<LogEntry> batch = new ArrayList<>();
     private LogPosition last = LogPosition.NONE;
     private long chain;
 
     private ManyOperations(RocksDatabase database) {
         store = new RocksLogStore(database);
-        machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+        machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
     }
 
     /** The arguments are {@code write FOLDER COUNT} or {@code open FOLDER}. */
@@ -68,14 +68,14 @@ final class ManyOperations {
 
     private void write(int operations) {
         store.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of());
-        add(new Request("", Actor.SYSTEM, new SeatCommand.Register("S1", "Ann", "$2b$12$hash", Role.STUDENT)));
-        add(new Request("", Actor.SYSTEM, new SeatCommand.AddSeat("Main", "Silent", true, false, false)));
+        add(new Request("", Actor.SYSTEM, new LibraryCommand.Register("S1", "Ann", "$2b$12$hash", Role.STUDENT)));
+        add(new Request("", Actor.SYSTEM, new LibraryCommand.AddSeat("Main", "Silent", true, false, false)));
         var start = CommittedLog.START.plus(Duration.ofDays(300));
         for (int i = 0; i < operations; i++) {
-            SeatCommand command = i % 2 == 0
-                    ? new SeatCommand.Reserve(
+            LibraryCommand command = i % 2 == 0
+                    ? new LibraryCommand.Reserve(
                             new UserId(1), new SeatId(1), new Slot(start, start.plus(Duration.ofHours(1))))
-                    : new SeatCommand.Cancel(new ReservationId(i / 2 + 1));
+                    : new LibraryCommand.Cancel(new ReservationId(i / 2 + 1));
             add(new Request("request-" + i, ACTOR, command));
         }
         flush();
@@ -110,7 +110,7 @@ final class ManyOperations {
                 "%s: applied %d, live %d, log %d bytes, heap %d MB, %.2f s, state %016x, events %016x%n",
                 what,
                 machine.appliedIndex(),
-                machine.state().liveReservations(),
+                machine.state().liveReservationCount(),
                 store.bytes(),
                 (runtime.totalMemory() - runtime.freeMemory()) >> 20,
                 seconds,

@@ -1,16 +1,16 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
-import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;
@@ -48,13 +48,13 @@ final class ManyReservations {
         var log = new CommittedLog();
         try (var database = new RocksDatabase(folder, SELF)) {
             var store = new RocksLogStore(database);
-            var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
             store.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of());
             for (int i = 0; i < USERS; i++) {
-                log.add(new SeatCommand.Register("S" + i, "Name " + i, "$2b$12$" + "x".repeat(53), Role.STUDENT));
+                log.add(new LibraryCommand.Register("S" + i, "Name " + i, "$2b$12$" + "x".repeat(53), Role.STUDENT));
             }
             for (int i = 0; i < SEATS; i++) {
-                log.add(new SeatCommand.AddSeat("Main Library", "Silent Study Zone", true, false, false));
+                log.add(new LibraryCommand.AddSeat("Main Library", "Silent Study Zone", true, false, false));
             }
             flush(log, store, machine, 1);
             long from = log.size() + 1;
@@ -69,20 +69,20 @@ final class ManyReservations {
             System.out.printf(
                     Locale.ROOT,
                     "wrote %d reservations in %.2f s: state %016x%n",
-                    machine.state().liveReservations(),
+                    machine.state().liveReservationCount(),
                     seconds(begin),
                     machine.state().hash());
             return machine.state().hash();
         }
     }
 
-    private static SeatCommand reserve(UserId user, int number) {
+    private static LibraryCommand reserve(UserId user, int number) {
         var start = CommittedLog.START.plus(Duration.ofHours(1 + number / SEATS));
-        return new SeatCommand.Reserve(
+        return new LibraryCommand.Reserve(
                 user, new SeatId(1 + number % SEATS), new Slot(start, start.plus(Duration.ofHours(1))));
     }
 
-    private static void flush(CommittedLog log, RocksLogStore store, SeatMachine machine, long from) {
+    private static void flush(CommittedLog log, RocksLogStore store, LibraryMachine machine, long from) {
         List<LogEntry> entries = log.from(from);
         store.append(Optional.empty(), entries);
         machine.apply(entries);
@@ -92,7 +92,7 @@ final class ManyReservations {
         long begin = System.nanoTime();
         try (var database = new RocksDatabase(folder, SELF)) {
             double opened = seconds(begin);
-            var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
             double state = seconds(begin);
             var store = new RocksLogStore(database);
             var restored = store.restore(
@@ -102,7 +102,7 @@ final class ManyReservations {
             System.out.printf(
                     Locale.ROOT,
                     "opened %d reservations in %.2f s (processor %.2f): database %.2f, state %.2f, log %.2f (%d)%n",
-                    machine.state().liveReservations(),
+                    machine.state().liveReservationCount(),
                     seconds(begin),
                     ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9,
                     opened,

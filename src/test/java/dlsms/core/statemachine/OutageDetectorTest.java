@@ -2,16 +2,16 @@ package dlsms.core.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.engine.raft.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,24 +24,24 @@ class OutageDetectorTest {
     private static final Instant TEN = CommittedLog.START.plus(Duration.ofHours(2));
     private static final ReservationId ID = new ReservationId(1);
 
-    private final MemorySeatRecords records = new MemorySeatRecords();
+    private final MemoryLibraryRecords records = new MemoryLibraryRecords();
     private final CommittedLog log = new CommittedLog();
-    private SeatMachine machine = new SeatMachine(records, Policy.DEFAULT);
+    private LibraryMachine machine = new LibraryMachine(records, Policy.DEFAULT);
 
     private void reserveAt(Level level) {
-        apply(new SeatCommand.RaiseLevel(level, 0));
-        apply(new SeatCommand.Register("S1", "Alice", "$2b$hash", Role.STUDENT));
-        apply(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
-        apply(new SeatCommand.Reserve(new UserId(1), new SeatId(1), new Slot(TEN, TEN.plus(Duration.ofHours(4)))));
+        apply(new LibraryCommand.RaiseLevel(level, 0));
+        apply(new LibraryCommand.Register("S1", "Alice", "$2b$hash", Role.STUDENT));
+        apply(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
+        apply(new LibraryCommand.Reserve(new UserId(1), new SeatId(1), new Slot(TEN, TEN.plus(Duration.ofHours(4)))));
     }
 
-    private void apply(SeatCommand command) {
+    private void apply(LibraryCommand command) {
         machine.apply(List.of(log.add(command)));
     }
 
     private void tickAt(Instant time) {
         log.after(Duration.between(log.clock(), time));
-        apply(new SeatCommand.Tick());
+        apply(new LibraryCommand.Tick());
     }
 
     @Test
@@ -70,13 +70,13 @@ class OutageDetectorTest {
     @Test
     void outageIsDetectedByAnyEntryAndSurvivesARestart() {
         reserveAt(Level.NEWEST);
-        machine = new SeatMachine(records, Policy.DEFAULT);
+        machine = new LibraryMachine(records, Policy.DEFAULT);
         machine.apply(List.of(log.after(Duration.ofHours(3)).add(LogEntry.Kind.NOOP, new byte[0])));
         long hash = machine.state().hash();
-        machine = new SeatMachine(records, Policy.DEFAULT);
+        machine = new LibraryMachine(records, Policy.DEFAULT);
         assertThat(machine.state().hash()).isEqualTo(hash);
 
-        apply(new SeatCommand.Tick());
+        apply(new LibraryCommand.Tick());
         assertThat(machine.state().reservation(ID).flatMap(Reservation::checkInDeadline))
                 .contains(log.clock().plus(Duration.ofMinutes(15)));
     }

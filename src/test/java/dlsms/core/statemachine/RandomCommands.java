@@ -1,13 +1,13 @@
 package dlsms.core.statemachine;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,19 +35,19 @@ final class RandomCommands {
      *
      * @param state must contain at least one seat and the users 1 and 2
      */
-    SeatCommand next(SeatState state, Instant now) {
+    LibraryCommand next(LibraryState state, Instant now) {
         return switch (random.nextInt(20)) {
             case 0 ->
-                new SeatCommand.AddSeat(
+                new LibraryCommand.AddSeat(
                         branch(), "Silent", random.nextBoolean(), random.nextBoolean(), random.nextInt(9) == 0);
-            case 1 -> new SeatCommand.Operation("probe", "");
-            case 2, 3 -> new SeatCommand.Tick();
-            case 4 -> new SeatCommand.DropHistory();
-            case 5 -> new SeatCommand.SetRetention(random.nextInt(4) == 0 ? 0 : 1);
-            case 6, 7, 8, 9, 10, 11 -> new SeatCommand.CheckIn(held(state, now, each -> mayCheckIn(each, now)));
-            case 12 -> new SeatCommand.Cancel(held(state, now, any -> true));
-            case 13 -> new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), branch(), Optional.empty());
-            default -> new SeatCommand.Reserve(new UserId(1 + random.nextInt(2)), seat(state), slot(now));
+            case 1 -> new LibraryCommand.Operation("probe", "");
+            case 2, 3 -> new LibraryCommand.Tick();
+            case 4 -> new LibraryCommand.DropHistory();
+            case 5 -> new LibraryCommand.SetRetention(random.nextInt(4) == 0 ? 0 : 1);
+            case 6, 7, 8, 9, 10, 11 -> new LibraryCommand.CheckIn(held(state, now, each -> mayCheckIn(each, now)));
+            case 12 -> new LibraryCommand.Cancel(held(state, now, any -> true));
+            case 13 -> new LibraryCommand.JoinWaitlist(new UserId(1), Optional.empty(), branch(), Optional.empty());
+            default -> new LibraryCommand.Reserve(new UserId(1 + random.nextInt(2)), seat(state), slot(now));
         };
     }
 
@@ -55,7 +55,7 @@ final class RandomCommands {
         return BRANCHES.get(random.nextInt(BRANCHES.size()));
     }
 
-    private SeatId seat(SeatState state) {
+    private SeatId seat(LibraryState state) {
         return new SeatId(1 + random.nextInt(state.seats().size()));
     }
 
@@ -65,7 +65,7 @@ final class RandomCommands {
     }
 
     /** Returns the id of a current reservation that matches {@code wanted}, or a random id if there is none. */
-    private ReservationId held(SeatState state, Instant now, Predicate<Reservation> wanted) {
+    private ReservationId held(LibraryState state, Instant now, Predicate<Reservation> wanted) {
         List<ReservationId> held = state.seats().stream()
                 .flatMap(seat -> state.overlapping(seat.id(), new Slot(now, now.plusMillis(1))).stream())
                 .filter(wanted)

@@ -37,7 +37,7 @@ class RequestTableProperties {
 
     private static void forget(
             RequestTable table, SortedMap<Long, Remembered> model, long nowMicros, long secondsKept) {
-        table.forget(nowMicros, secondsKept);
+        table.expire(nowMicros, secondsKept);
         model.values().removeIf(each -> nowMicros / 1_000_000 - each.stampMicros / 1_000_000 >= secondsKept);
     }
 

@@ -2,18 +2,18 @@ package dlsms.core.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Holding;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatSchedule;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatOccupancy;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
+import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.NewestLevel;
 import dlsms.engine.raft.LogEntry;
-import dlsms.service.MovableClock;
+import dlsms.service.AdjustableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,11 +34,14 @@ final class VersionedNodes {
     private final Random random;
     private final RandomCommands commands;
     private final CommittedLog log = new CommittedLog();
-    private final MemorySeatRecords records = NewestLevel.in(new MemorySeatRecords());
-    private final SeatMachine steady = new SeatMachine(records, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
-    private final SeatMachine installed = new SeatMachine(records, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
-    private final MemorySeatRecords restartedRecords = NewestLevel.in(new MemorySeatRecords());
-    private SeatMachine restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
+    private final MemoryLibraryRecords records = NewestLevel.in(new MemoryLibraryRecords());
+    private final LibraryMachine steady =
+            new LibraryMachine(records, RandomCommands.POLICY, AdjustableClock.NO_OUTAGES);
+    private final LibraryMachine installed =
+            new LibraryMachine(records, RandomCommands.POLICY, AdjustableClock.NO_OUTAGES);
+    private final MemoryLibraryRecords restartedRecords = NewestLevel.in(new MemoryLibraryRecords());
+    private LibraryMachine restarted =
+            new LibraryMachine(restartedRecords, RandomCommands.POLICY, AdjustableClock.NO_OUTAGES);
 
     /** The view that any node first showed for each branch and version. */
     private final SortedMap<String, List<String>> shown = new TreeMap<>();
@@ -75,9 +78,9 @@ final class VersionedNodes {
     VersionedNodes(Random random) {
         this.random = random;
         this.commands = new RandomCommands(random);
-        apply(new SeatCommand.Register("S1", "Alice", "$2b$", Role.STUDENT));
-        apply(new SeatCommand.Register("S2", "Bob", "$2b$", Role.STUDENT));
-        apply(new SeatCommand.AddSeat("Main", "Silent", true, true, false));
+        apply(new LibraryCommand.Register("S1", "Alice", "$2b$", Role.STUDENT));
+        apply(new LibraryCommand.Register("S2", "Bob", "$2b$", Role.STUDENT));
+        apply(new LibraryCommand.AddSeat("Main", "Silent", true, true, false));
     }
 
     Seen seen() {
@@ -106,9 +109,9 @@ final class VersionedNodes {
     /** Advances more than a day, so that history is deleted while some finished reservations are still in memory. */
     private void nextDay() {
         log.after(Duration.ofHours(28));
-        apply(new SeatCommand.Tick());
-        apply(new SeatCommand.Tick());
-        apply(random.nextBoolean() ? new SeatCommand.DropHistory() : new SeatCommand.Operation("probe", ""));
+        apply(new LibraryCommand.Tick());
+        apply(new LibraryCommand.Tick());
+        apply(random.nextBoolean() ? new LibraryCommand.DropHistory() : new LibraryCommand.Operation("probe", ""));
     }
 
     /** Lets all nodes catch up and checks that they reach the same state. */
@@ -129,24 +132,24 @@ final class VersionedNodes {
         restarted.apply(missing.subList(0, random.nextInt(missing.size() + 1)));
         checkViews(restarted);
         if (random.nextInt(3) == 0) {
-            restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
+            restarted = new LibraryMachine(restartedRecords, RandomCommands.POLICY, AdjustableClock.NO_OUTAGES);
             checkViews(restarted);
         }
     }
 
-    private void apply(SeatCommand command) {
-        int live = steady.state().liveReservations();
+    private void apply(LibraryCommand command) {
+        int live = steady.state().liveReservationCount();
         boolean changed = apply(log.add(command));
         if (!changed) {
             return;
         }
-        boolean dropped = command instanceof SeatCommand.DropHistory
-                && live - steady.state().liveReservations() > 1;
+        boolean dropped = command instanceof LibraryCommand.DropHistory
+                && live - steady.state().liveReservationCount() > 1;
         seen = seen.and(
                 switch (command) {
-                    case SeatCommand.Operation operation -> new Seen(0, 1, 0, 0, 0);
-                    case SeatCommand.DropHistory drop -> new Seen(0, 0, dropped ? 1 : 0, 0, 0);
-                    case SeatCommand any -> new Seen(1, 0, 0, 0, 0);
+                    case LibraryCommand.Operation operation -> new Seen(0, 1, 0, 0, 0);
+                    case LibraryCommand.DropHistory drop -> new Seen(0, 0, dropped ? 1 : 0, 0, 0);
+                    case LibraryCommand any -> new Seen(1, 0, 0, 0, 0);
                 });
     }
 
@@ -169,7 +172,7 @@ final class VersionedNodes {
     }
 
     /** Checks that this node's views match those that any node has shown for the same versions. */
-    private void checkViews(SeatMachine machine) {
+    private void checkViews(LibraryMachine machine) {
         if (random.nextInt(3) == 0) {
             checkTimetable(machine.state());
         }
@@ -185,7 +188,7 @@ final class VersionedNodes {
     }
 
     /** Checks that the timetable matches the state, and keeps it to check later that it never changes. */
-    private void checkTimetable(SeatState state) {
+    private void checkTimetable(LibraryState state) {
         Timetable timetable = state.timetable();
         List<String> view = state.seats().stream()
                 .flatMap(seat -> view(state, seat).stream())
@@ -202,15 +205,15 @@ final class VersionedNodes {
             view.add(schedule.seat().toString());
             Instant from = Instant.EPOCH;
             while (from.isBefore(NEVER)) {
-                Holding held = schedule.held(from);
-                held.by().ifPresent(taken -> view.add(taken.slot() + " " + taken.status()));
-                from = held.unchanged().end();
+                SeatOccupancy held = schedule.occupancyAt(from);
+                held.reservation().ifPresent(taken -> view.add(taken.slot() + " " + taken.status()));
+                from = held.period().end();
             }
         }
         return view;
     }
 
-    private static SortedMap<String, Long> versions(SeatMachine machine) {
+    private static SortedMap<String, Long> versions(LibraryMachine machine) {
         SortedMap<String, Long> versions = new TreeMap<>();
         RandomCommands.BRANCHES.forEach(branch -> versions.put(branch, machine.version(branch)));
         versions.put(NOWHERE, machine.version(NOWHERE));
@@ -219,7 +222,7 @@ final class VersionedNodes {
         return versions;
     }
 
-    private static SortedMap<String, List<String>> views(SeatState state) {
+    private static SortedMap<String, List<String>> views(LibraryState state) {
         SortedMap<String, List<String>> views = new TreeMap<>();
         RandomCommands.BRANCHES.forEach(branch -> views.put(branch, view(state, branch)));
         views.put(NOWHERE, view(state, NOWHERE));
@@ -232,7 +235,7 @@ final class VersionedNodes {
         return views;
     }
 
-    private static List<String> view(SeatState state, String branch) {
+    private static List<String> view(LibraryState state, String branch) {
         return state.seats().stream()
                 .filter(seat -> seat.branch().equals(branch))
                 .flatMap(seat -> view(state, seat).stream())
@@ -240,7 +243,7 @@ final class VersionedNodes {
     }
 
     /** Returns everything that a query can show of a seat: its record and all its reserved slots. */
-    private static List<String> view(SeatState state, Seat seat) {
+    private static List<String> view(LibraryState state, Seat seat) {
         var view = new ArrayList<String>();
         view.add(seat.toString());
         Instant from = Instant.EPOCH;

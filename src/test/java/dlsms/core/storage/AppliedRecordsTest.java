@@ -3,10 +3,10 @@ package dlsms.core.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.seat.UpgradeHold;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.state.Retention;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.state.Retention;
+import dlsms.core.model.value.Level;
 import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.AppliedRecord;
@@ -51,7 +51,7 @@ class AppliedRecordsTest {
     }
 
     private static byte formatOf(Level level) {
-        return AppliedRecords.framed(at(level, UpgradeHold.NONE))[0];
+        return AppliedRecords.encodeFramed(at(level, UpgradeHold.NONE))[0];
     }
 
     @Test

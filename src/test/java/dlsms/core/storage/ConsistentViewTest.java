@@ -3,11 +3,11 @@ package dlsms.core.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ class ConsistentViewTest {
     /** Returns all records of one type in the view, and checks the sizes of the chunks. */
     private static <R extends StateRecord> List<R> all(ConsistentView moment, int chunk, Class<R> kind) {
         var chunks = new ArrayList<List<StateRecord>>();
-        moment.each(chunk, chunks::add);
+        moment.forEachChunk(chunk, chunks::add);
         assertThat(chunks).allMatch(found -> !found.isEmpty() && found.size() <= chunk);
         return chunks.stream()
                 .flatMap(List::stream)
@@ -53,7 +53,7 @@ class ConsistentViewTest {
     private static void assertWhole(ConsistentView moment, int chunk) {
         List<Integer> numbers = IntStream.rangeClosed(1, ENTRIES).boxed().toList();
         assertThat(moment.applied().position().index()).isEqualTo(ENTRIES);
-        assertThat(moment.cluster()).contains("c1");
+        assertThat(moment.clusterId()).contains("c1");
         List<User> users = all(moment, chunk, User.class);
         assertThat(users).extracting(user -> user.id().value()).isEqualTo(numbers);
         assertThat(users)
@@ -65,8 +65,8 @@ class ConsistentViewTest {
         List<Reservation> reservations = all(moment, chunk, Reservation.class);
         List<Reservation> expected = IntStream.rangeClosed(2, 2 * ENTRIES + 1)
                 .mapToObj(number -> number % 2 == 1
-                        ? SeatRecordsContract.reservation(number)
-                        : SeatRecordsContract.reservation(number).with(Reservation.Status.CANCELLED))
+                        ? LibraryRecordsContract.reservation(number)
+                        : LibraryRecordsContract.reservation(number).with(Reservation.Status.CANCELLED))
                 .toList();
         assertThat(reservations).containsExactlyInAnyOrderElementsOf(expected);
     }
@@ -77,7 +77,7 @@ class ConsistentViewTest {
             for (int chunk : List.of(1, 7, ENTRIES, 1_000)) {
                 assertWhole(moment, chunk);
             }
-            assertThatThrownBy(() -> moment.each(0, users -> {})).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> moment.forEachChunk(0, users -> {})).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -99,7 +99,7 @@ class ConsistentViewTest {
     void slowConsumerDoesNotBlockWritesOrReopening() {
         try (ConsistentView moment = ConsistentView.open(filled.database)) {
             var seen = new ArrayList<StateRecord>();
-            assertThatThrownBy(() -> moment.each(10, users -> {
+            assertThatThrownBy(() -> moment.forEachChunk(10, users -> {
                         seen.addAll(users);
                         filled.fill(1, 10);
                         assertThat(new Outbox(filled.database).after(0, 1, 1).entries())
@@ -111,7 +111,7 @@ class ConsistentViewTest {
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("opened anew");
             assertThat(seen).hasSize(20);
-            assertThatThrownBy(() -> moment.each(10, seats -> {})).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> moment.forEachChunk(10, seats -> {})).isInstanceOf(IllegalStateException.class);
         }
         try (ConsistentView again = ConsistentView.open(filled.database)) {
             assertThat(again.applied().position().index()).isEqualTo(ENTRIES + 2);
@@ -131,7 +131,7 @@ class ConsistentViewTest {
         open.getFirst().close();
         ConsistentView.open(filled.database).close();
         open.forEach(ConsistentView::close);
-        assertThat(filled.database.<Integer>reading(RocksFolder::pins)).isZero();
+        assertThat(filled.database.<Integer>withFolder(RocksFolder::pinCount)).isZero();
     }
 
     @Test
@@ -139,7 +139,7 @@ class ConsistentViewTest {
         try (var fresh = new FilledDatabase(folder.resolve("fresh"), "n2");
                 ConsistentView moment = ConsistentView.open(fresh.database)) {
             assertThat(moment.applied()).isEqualTo(AppliedState.NONE);
-            assertThat(moment.cluster()).isEmpty();
+            assertThat(moment.clusterId()).isEmpty();
             assertThat(all(moment, 1, User.class)).isEmpty();
             assertThat(all(moment, 1, Reservation.class)).isEmpty();
         }

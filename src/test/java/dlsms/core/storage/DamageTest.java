@@ -180,9 +180,9 @@ class DamageTest {
                 .hasMessageContaining("newest term seen");
     }
 
-    private void change(BiConsumer<RocksDatabase, Batch> change) {
+    private void change(BiConsumer<RocksDatabase, RocksBatch> change) {
         try (var database = new RocksDatabase(folder, SELF)) {
-            Batch batch = database.batch();
+            RocksBatch batch = database.batch();
             change.accept(database, batch);
             database.writeSynced(batch);
         }

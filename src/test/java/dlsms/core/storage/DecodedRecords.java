@@ -3,6 +3,8 @@ package dlsms.core.storage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import dlsms.core.backup.Backup;
+import dlsms.core.backup.BackupReader;
 import dlsms.engine.raft.LogEntry;
 import dlsms.wire.command.Answer;
 import dlsms.wire.command.Command;
@@ -34,8 +36,8 @@ public final class DecodedRecords {
         for (ColumnFamily family : ColumnFamily.values()) {
             String place = family == ColumnFamily.LOG ? "log" : family == ColumnFamily.EVENTS ? "outbox" : "state";
             List<String> records = places.computeIfAbsent(place, any -> new ArrayList<>());
-            try (Cursor cursor = database.cursor(family).first()) {
-                for (; cursor.valid(); cursor.next()) {
+            try (Cursor cursor = database.cursor(family).seekToFirst()) {
+                for (; cursor.isValid(); cursor.next()) {
                     records.add(family.label() + ": " + text(family, cursor.key(), cursor.value()));
                 }
             } catch (InvalidProtocolBufferException e) {
@@ -96,7 +98,7 @@ public final class DecodedRecords {
             case PAST ->
                 switch (key[0]) {
                     case PastRecords.BY_USER -> text(Frame.unwrap(family, key, record, ReservationRecord.parser()));
-                    case PastRecords.BY_NUMBER ->
+                    case PastRecords.BY_ID ->
                         "user_id: " + PastRecords.userOf(key, record).value();
                     default -> TotalsRecords.decode(key, record).toString();
                 };

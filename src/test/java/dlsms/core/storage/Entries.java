@@ -11,16 +11,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Builds log entries for tests, with a valid hash chain. */
-final class Entries {
+public final class Entries {
 
     private Entries() {}
 
     /** Returns the first {@code count} entries of a log. */
-    static List<LogEntry> ofTerm(long term, int count) {
+    public static List<LogEntry> ofTerm(long term, int count) {
         return following(LogPosition.NONE.index(), 0, term, count);
     }
 
-    static List<LogEntry> after(LogEntry last, long term, int count) {
+    public static List<LogEntry> after(LogEntry last, long term, int count) {
         return following(last.index(), last.chain(), term, count);
     }
 
@@ -44,7 +44,7 @@ final class Entries {
         return entries;
     }
 
-    static Membership voters(String... names) {
+    public static Membership voters(String... names) {
         return Membership.ofVoters(
                 new TreeSet<>(Stream.of(names).map(NodeId::new).toList()));
     }

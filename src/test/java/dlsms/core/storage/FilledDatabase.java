@@ -2,22 +2,22 @@ package dlsms.core.storage;
 
 import dlsms.core.codec.ChangeCodec;
 import dlsms.core.codec.EventCodec;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.state.LastIds;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LastIds;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.node.SnapshotStaging;
 import dlsms.engine.raft.HardState;
@@ -32,33 +32,33 @@ import java.util.List;
 import java.util.Optional;
 
 /** A data folder with sample records in every column family and a matching log. {@link #fill} adds more. */
-final class FilledDatabase implements AutoCloseable {
+public final class FilledDatabase implements AutoCloseable {
 
-    final RocksDatabase database;
-    final RocksLogStore log;
-    final SeatStore records;
+    public final RocksDatabase database;
+    public final RocksLogStore log;
+    public final LibraryStore records;
     final RocksSnapshots snapshots;
     private LogEntry last = Entries.ofTerm(1, 1).getFirst();
 
-    FilledDatabase(Path folder, String node) {
+    public FilledDatabase(Path folder, String node) {
         this(folder, node, OutboxLimits.DEFAULT);
     }
 
     private FilledDatabase(Path folder, String node, OutboxLimits outboxLimits) {
         database = new RocksDatabase(folder, new NodeId(node));
         log = new RocksLogStore(database);
-        records = new SeatStore(database, outboxLimits);
+        records = new LibraryStore(database, outboxLimits);
         snapshots = new RocksSnapshots(database);
     }
 
     /** Creates a database with the members n1 and n2 and one log entry. */
-    static FilledDatabase made(Path folder, String node) {
+    public static FilledDatabase made(Path folder, String node) {
         return made(folder, node, OutboxLimits.DEFAULT);
     }
 
     static FilledDatabase made(Path folder, String node, OutboxLimits outboxLimits) {
         var made = new FilledDatabase(folder, node, outboxLimits);
-        made.log.found(Entries.voters("n1", "n2"));
+        made.log.storeFounders(Entries.voters("n1", "n2"));
         made.log.append(Optional.of(new HardState(1, Optional.of(new NodeId(node)))), List.of(made.last));
         made.records.write(change(made.last.position(), 1));
         return made;
@@ -69,7 +69,7 @@ final class FilledDatabase implements AutoCloseable {
      *
      * @return the index of the last entry
      */
-    long fill(int entries, int textBytes) {
+    public long fill(int entries, int textBytes) {
         var more = Entries.after(last, 1, entries);
         log.append(Optional.empty(), more);
         more.forEach(entry -> records.write(change(entry.position(), textBytes)));
@@ -77,15 +77,15 @@ final class FilledDatabase implements AutoCloseable {
         return last.index();
     }
 
-    LogEntry last() {
+    public LogEntry last() {
         return last;
     }
 
     private static StateChange change(LogPosition position, int textBytes) {
         int number = (int) position.index();
-        Reservation over = SeatRecordsContract.reservation(2 * number).with(Reservation.Status.CANCELLED);
-        List<SeatEvent> events = List.of(
-                new SeatEvent.ClusterInitialized(SeatRecordsContract.CLUSTER),
+        Reservation over = LibraryRecordsContract.reservation(2 * number).with(Reservation.Status.CANCELLED);
+        List<LibraryEvent> events = List.of(
+                new LibraryEvent.ClusterInitialized(LibraryRecordsContract.CLUSTER),
                 ChangeCodec.only(
                         Cause.USER_REGISTERED,
                         new User(
@@ -94,19 +94,20 @@ final class FilledDatabase implements AutoCloseable {
                                 "Alice",
                                 "$2b$",
                                 Role.STUDENT,
-                                SeatRecordsContract.NOON,
-                                AccountStanding.NEW)),
+                                LibraryRecordsContract.NOON,
+                                AccountDetails.NEW)),
                 ChangeCodec.only(
                         Cause.SEAT_ADDED,
-                        new Seat(new SeatId(number), "Main", "Silent", true, false, false, "", SeatDetails.USUAL)),
-                ChangeCodec.only(Cause.RESERVED, SeatRecordsContract.reservation(2 * number + 1)),
+                        new Seat(new SeatId(number), "Main", "Silent", true, false, false, "", SeatDetails.DEFAULT)),
+                ChangeCodec.only(Cause.RESERVED, LibraryRecordsContract.reservation(2 * number + 1)),
                 ChangeCodec.only(Cause.CANCELLED, over),
                 ChangeCodec.only(Cause.WAITLIST_JOINED, waiting(number)),
-                new SeatEvent.OperationExecuted("x".repeat(textBytes), "here"));
+                new LibraryEvent.OperationExecuted("x".repeat(textBytes), "here"));
         var applied = new AppliedState(
                 position, 1_000L * number, -number, new LastIds(number, number, 2 * number + 1, number));
         var happened = StateChange.EntryEvents.of(events, EventCodec.encode(position, 7, Actor.SYSTEM, events));
-        return new StateChange(applied, List.of(happened), List.of(), List.of(SeatRecordsContract.request(number)), 1);
+        return new StateChange(
+                applied, List.of(happened), List.of(), List.of(LibraryRecordsContract.request(number)), 1);
     }
 
     private static WaitlistEntry waiting(int number) {
@@ -117,22 +118,22 @@ final class FilledDatabase implements AutoCloseable {
                 "Main",
                 Optional.empty(),
                 Optional.empty(),
-                SeatRecordsContract.NOON,
+                LibraryRecordsContract.NOON,
                 Optional.empty(),
                 Optional.empty(),
                 "");
     }
 
     /** Returns everything that a snapshot must contain, as comparable text. */
-    List<String> contents() {
+    public List<String> contents() {
         return contents(database);
     }
 
     static List<String> contents(RocksDatabase database) {
         var contents = new ArrayList<String>();
         for (ColumnFamily family : ColumnFamily.STATE) {
-            try (Cursor cursor = database.cursor(family).first()) {
-                for (; cursor.valid(); cursor.next()) {
+            try (Cursor cursor = database.cursor(family).seekToFirst()) {
+                for (; cursor.isValid(); cursor.next()) {
                     if (family.isState(cursor.key())) {
                         contents.add(family + " " + HexFormat.of().formatHex(cursor.key()) + " "
                                 + Arrays.hashCode(cursor.value()));
@@ -140,8 +141,8 @@ final class FilledDatabase implements AutoCloseable {
                 }
             }
         }
-        var state = new SeatState(Policy.DEFAULT);
-        contents.add(new SeatStore(database).load(state) + " " + state.hash());
+        var state = new LibraryState(Policy.DEFAULT);
+        contents.add(new LibraryStore(database).load(state) + " " + state.hash());
         return contents;
     }
 
@@ -155,7 +156,7 @@ final class FilledDatabase implements AutoCloseable {
         long read = 0;
         for (Optional<byte[]> chunk = reader.chunk(0); chunk.isPresent(); chunk = reader.chunk(read)) {
             if (read == number) {
-                staging.take(number, chunk.get());
+                staging.write(number, chunk.get());
                 number += 1;
             }
             read += 1;

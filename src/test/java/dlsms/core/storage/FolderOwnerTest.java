@@ -3,6 +3,8 @@ package dlsms.core.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dlsms.core.backup.Backup;
+import dlsms.core.backup.Restore;
 import dlsms.engine.raft.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -44,10 +46,10 @@ class FolderOwnerTest {
         Restore.into(new Restore.Target(data, new NodeId("n1"), "", true), new ByteArrayInputStream(backup));
         assertThat(owners()).as("a backup was restored").containsExactly(USER);
 
-        StoppedNode.of(data);
+        StoppedNodeSummary.of(data);
         assertThat(owners()).as("it was looked at").containsExactly(USER);
 
-        FolderRebuild.of(data);
+        FolderRebuild.deleteDatabases(data);
         assertThat(owners()).as("it was emptied").containsExactly(USER);
     }
 
@@ -56,7 +58,7 @@ class FolderOwnerTest {
         Path roots = Files.createFile(folder.resolve("of-root"));
         Files.createSymbolicLink(data.resolve("link"), roots);
 
-        FolderOwner.keep(data);
+        FolderOwner.restoreOwnership(data);
 
         assertThat(Files.getOwner(roots).getName()).isEqualTo("root");
     }
@@ -67,7 +69,7 @@ class FolderOwnerTest {
         Path file = Files.createFile(mounted.resolve("lock"));
         Files.setOwner(file, Files.getOwner(data));
 
-        FolderOwner.keep(mounted);
+        FolderOwner.restoreOwnership(mounted);
 
         assertThat(Files.getOwner(file).getName()).isEqualTo(USER);
     }
@@ -76,7 +78,7 @@ class FolderOwnerTest {
     void newFolderInheritsItsParentsOwner() throws IOException {
         Path made = data.resolve("a/b");
 
-        FolderOwner.makeAlike(made, () -> Files.createDirectories(made));
+        FolderOwner.createWithInheritedOwner(made, () -> Files.createDirectories(made));
 
         assertThat(owners()).containsExactly(USER);
     }

@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.hours.Hours;
-import dlsms.core.rules.Term;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.state.PinnedState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Picture;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.state.PinnedState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.LendingFixture;
 import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
@@ -57,7 +57,7 @@ class FolderVerificationTest {
     }
 
     private FolderVerification.Report report() {
-        return FolderVerification.of(folder);
+        return FolderVerification.verify(folder);
     }
 
     private static SortedMap<String, Integer> files(Path folder) throws IOException {
@@ -75,7 +75,7 @@ class FolderVerificationTest {
         var before = files(folder);
         var report = report();
         assertThat(report.problems()).isEmpty();
-        assertThat(report.sound()).isTrue();
+        assertThat(report.isHealthy()).isTrue();
         assertThat(report.counts())
                 .containsEntry("log.base", 5L)
                 .containsEntry("log.entries", ENTRIES - 5L)
@@ -96,13 +96,13 @@ class FolderVerificationTest {
             assertThat(open.database.disk()).isPositive();
         }
         Path nowhere = temporary.resolve("nowhere");
-        assertThatThrownBy(() -> FolderVerification.of(nowhere)).isInstanceOf(WrongDataFolderException.class);
+        assertThatThrownBy(() -> FolderVerification.verify(nowhere)).isInstanceOf(WrongDataFolderException.class);
         assertThat(nowhere).doesNotExist();
     }
 
-    private void change(BiConsumer<RocksDatabase, Batch> change) {
+    private void change(BiConsumer<RocksDatabase, RocksBatch> change) {
         try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
-            Batch batch = database.batch();
+            RocksBatch batch = database.batch();
             change.accept(database, batch);
             database.writeSynced(batch);
         }
@@ -110,11 +110,11 @@ class FolderVerificationTest {
 
     private void assertFound(String where, byte[] key, String what) {
         var report = report();
-        assertThat(report.sound()).isFalse();
+        assertThat(report.isHealthy()).isFalse();
         assertThat(report.problems()).anySatisfy(problem -> {
-            assertThat(problem.where()).isEqualTo(where);
+            assertThat(problem.location()).isEqualTo(where);
             assertThat(problem.key()).isEqualTo(HexFormat.of().formatHex(key));
-            assertThat(problem.what()).contains(what);
+            assertThat(problem.description()).contains(what);
         });
         assertThat(report.lines()).anyMatch(line -> line.startsWith("PROBLEM " + where));
     }
@@ -148,7 +148,7 @@ class FolderVerificationTest {
         for (ColumnFamily family : List.of(
                 ColumnFamily.LOG, ColumnFamily.USERS, ColumnFamily.SEATS, ColumnFamily.LIVE, ColumnFamily.EVENTS)) {
             change((database, batch) -> {
-                try (Cursor cursor = database.cursor(family).first()) {
+                try (Cursor cursor = database.cursor(family).seekToFirst()) {
                     byte[] record = cursor.value();
                     record[record.length - 1] ^= 1;
                     batch.put(family, cursor.key(), record);
@@ -156,7 +156,7 @@ class FolderVerificationTest {
             });
         }
         var report = report();
-        assertThat(report.problems().stream().map(FolderVerification.Problem::where))
+        assertThat(report.problems().stream().map(FolderVerification.Problem::location))
                 .contains("log", "users", "seats", "live", "events");
         assertThat(report.lines()).anyMatch(line -> line.contains("the checksum does not match"));
     }
@@ -172,12 +172,12 @@ class FolderVerificationTest {
 
     @Test
     void danglingHistoryRecordIsReported() {
-        byte[] byNumber = PastRecords.byNumber(new ReservationId(8));
-        byte[] byUser = PastRecords.byUser(new UserId(1), new ReservationId(8));
+        byte[] byNumber = PastRecords.idKey(new ReservationId(8));
+        byte[] byUser = PastRecords.userKey(new UserId(1), new ReservationId(8));
         delete(ColumnFamily.PAST, byNumber);
         assertFound("past", byUser, "not found by its number");
-        byte[] other = PastRecords.byNumber(new ReservationId(10));
-        delete(ColumnFamily.PAST, PastRecords.byUser(new UserId(1), new ReservationId(10)));
+        byte[] other = PastRecords.idKey(new ReservationId(10));
+        delete(ColumnFamily.PAST, PastRecords.userKey(new UserId(1), new ReservationId(10)));
         assertFound("past", other, "the reservation of this number is missing");
     }
 
@@ -190,7 +190,7 @@ class FolderVerificationTest {
     @Test
     void overlappingReservationsAreReported() {
         change((database, batch) -> {
-            var twice = SeatRecordsContract.reservation(5);
+            var twice = LibraryRecordsContract.reservation(5);
             byte[] key = BigEndianKeys.ofNumber(4);
             batch.put(
                     ColumnFamily.LIVE,
@@ -240,7 +240,7 @@ class FolderVerificationTest {
                         new TreeMap<>(),
                         Picture.NONE));
         List<StateRecord> records = new ArrayList<>(ofPlaces);
-        Term.lockerRecords().forEach(records::add);
+        LendingFixture.lockerRecords().forEach(records::add);
         records.addAll(PinnedState.levelThreeRecords());
         assertThat(records.stream().map(RecordKind::of))
                 .as("one of each that lies beside the single records")
@@ -262,7 +262,7 @@ class FolderVerificationTest {
         Path journal = Folders.journal(folder);
         Path copy = Folders.copy(folder, temporary.resolve("copy"));
         Folders.flip(Folders.journal(copy), (int) Files.size(journal) / 2, 1);
-        assertThat(FolderVerification.of(copy).lines()).anyMatch(line -> line.contains("is damaged at byte"));
+        assertThat(FolderVerification.verify(copy).lines()).anyMatch(line -> line.contains("is damaged at byte"));
         try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
             database.flush();
         }
@@ -270,7 +270,7 @@ class FolderVerificationTest {
         Folders.flip(table, 20, 1);
         var report = report();
         assertThat(report.problems())
-                .extracting(FolderVerification.Problem::where)
+                .extracting(FolderVerification.Problem::location)
                 .contains("tables");
     }
 
@@ -294,11 +294,11 @@ class FolderVerificationTest {
             try (var target = new FilledDatabase(folder, "n1");
                     SnapshotReader reader = source.snapshots.open()) {
                 target.snapshots.staging().begin(reader.meta());
-                target.snapshots.staging().take(0, reader.chunk(0).orElseThrow());
+                target.snapshots.staging().write(0, reader.chunk(0).orElseThrow());
             }
         }
         var report = report();
-        assertThat(report.sound()).isTrue();
+        assertThat(report.isHealthy()).isTrue();
         assertThat(report.leftovers()).containsExactly("db-1");
     }
 

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Helpers to copy, inspect and damage data folders. */
-final class Folders {
+public final class Folders {
 
     private Folders() {}
 
@@ -76,7 +76,7 @@ final class Folders {
     }
 
     /** Returns the names of the RocksDB folders in a data folder. */
-    static List<String> databases(Path folder) {
+    public static List<String> databases(Path folder) {
         return FolderFiles.list(folder).stream()
                 .map(file -> file.getFileName().toString())
                 .filter(name -> name.startsWith("db"))

@@ -73,14 +73,14 @@ class KilledInstallTest {
         try (var target = new FilledDatabase(temporary.resolve("n1"), "n1")) {
             assertThat(possible).contains(target.contents());
             long applied =
-                    target.database.reading(AppliedRecords::read).position().index();
+                    target.database.withFolder(AppliedRecords::read).position().index();
             var restored = target.log.restore(applied, Long.MAX_VALUE, Long.MAX_VALUE);
             assertThat(restored.hardState().term()).isGreaterThanOrEqualTo(newestTerm(output));
             assertThat(restored.memberships()).hasSize(1);
             assertThat(target.log.membership().orElseThrow().membership()).isEqualTo(Entries.voters("n1", "n2"));
             newestInstalled(output).forEach(index -> assertThat(applied).isEqualTo(index));
         }
-        assertThat(FolderVerification.of(temporary.resolve("n1")).lines())
+        assertThat(FolderVerification.verify(temporary.resolve("n1")).lines())
                 .noneMatch(line -> line.startsWith("PROBLEM"));
     }
 

@@ -19,7 +19,8 @@ final class KilledInstaller {
         var target = new FilledDatabase(Path.of(arguments[0]), "n1");
         var sources = List.of(
                 new FilledDatabase(Path.of(arguments[1]), "n2"), new FilledDatabase(Path.of(arguments[2]), "n3"));
-        long applied = target.database.reading(AppliedRecords::read).position().index();
+        long applied =
+                target.database.withFolder(AppliedRecords::read).position().index();
         long term = target.log.restore(applied, 0, Long.MAX_VALUE).hardState().term();
         System.out.println("open");
         while (true) {

@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.Policy;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Level;
 import java.util.List;
 
 /** Starts a state machine's store at the newest level without a log entry, so that a test's first entry has index 1. */
@@ -11,8 +11,8 @@ public final class NewestLevel {
     private NewestLevel() {}
 
     /** Sets the level of a store that has applied no entry yet, and returns the store. */
-    public static <R extends SeatRecords> R in(R records) {
-        AppliedState none = records.load(new SeatState(Policy.DEFAULT));
+    public static <R extends LibraryRecords> R in(R records) {
+        AppliedState none = records.load(new LibraryState(Policy.DEFAULT));
         if (none.position().index() == 0) {
             var raised = new AppliedState(
                     none.position(),

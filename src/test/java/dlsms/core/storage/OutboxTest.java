@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.LibraryEvent;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
 import java.io.IOException;
@@ -29,13 +29,13 @@ class OutboxTest {
     Path folder;
 
     private RocksDatabase database;
-    private SeatStore records;
+    private LibraryStore records;
     private Outbox outbox;
 
     @BeforeEach
     void open() {
         database = new RocksDatabase(folder, new NodeId("n1"));
-        records = new SeatStore(database, SMALL);
+        records = new LibraryStore(database, SMALL);
         outbox = new Outbox(database);
     }
 
@@ -51,16 +51,16 @@ class OutboxTest {
 
     /** Applies one log entry that produces an event with the given amount of text. */
     private void applyWithEvent(long index, int textBytes) {
-        records.write(SeatRecordsContract.change(index, List.of(operation(index, textBytes))));
+        records.write(LibraryRecordsContract.change(index, List.of(operation(index, textBytes))));
     }
 
-    private static SeatEvent operation(long index, int textBytes) {
-        return new SeatEvent.OperationExecuted("x".repeat(textBytes), "entry " + index);
+    private static LibraryEvent operation(long index, int textBytes) {
+        return new LibraryEvent.OperationExecuted("x".repeat(textBytes), "entry " + index);
     }
 
     /** Applies one log entry that produces no event. */
     private void applyWithoutEvent(long index) {
-        var applied = new AppliedState(new LogPosition(1, index), 0, 0, SeatRecordsContract.LAST_IDS);
+        var applied = new AppliedState(new LogPosition(1, index), 0, 0, LibraryRecordsContract.LAST_IDS);
         records.write(new StateChange(applied, List.of(), List.of(), List.of(), 1));
     }
 
@@ -80,8 +80,8 @@ class OutboxTest {
     private void assertSizeIsRight() {
         long entries = 0;
         long bytes = 0;
-        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).first()) {
-            for (; cursor.valid(); cursor.next()) {
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seekToFirst()) {
+            for (; cursor.isValid(); cursor.next()) {
                 assertThat(BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()))
                         .isGreaterThan(outbox.completeAfter());
                 entries += 1;
@@ -180,14 +180,14 @@ class OutboxTest {
      */
     @Test
     void trimmingFreesDiskSpace() throws IOException {
-        records = new SeatStore(database, new OutboxLimits(200_000, 4_096, 16 << 20, 1 << 20));
+        records = new LibraryStore(database, new OutboxLimits(200_000, 4_096, 16 << 20, 1 << 20));
         byte[] incompressible = new byte[6_000];
         var random = new Random(1);
         long most = 0;
         for (long index = 1; index <= 15_000; index++) {
             random.nextBytes(incompressible);
             String text = Base64.getEncoder().encodeToString(incompressible);
-            records.write(SeatRecordsContract.change(index, List.of(new SeatEvent.OperationExecuted(text, ""))));
+            records.write(LibraryRecordsContract.change(index, List.of(new LibraryEvent.OperationExecuted(text, ""))));
             if (index % 500 == 0) {
                 most = Math.max(most, Folders.bytes(folder));
             }
@@ -258,7 +258,7 @@ class OutboxTest {
     }
 
     private void delete(byte[] key) {
-        Batch batch = database.batch();
+        RocksBatch batch = database.batch();
         batch.delete(ColumnFamily.META, key);
         database.write(batch);
     }
@@ -270,7 +270,7 @@ class OutboxTest {
         byte[] key = BigEndianKeys.ofIndex(2);
         byte[] record = database.get(ColumnFamily.EVENTS, key).orElseThrow();
         record[record.length - 1] ^= 1;
-        Batch batch = database.batch();
+        RocksBatch batch = database.batch();
         batch.put(ColumnFamily.EVENTS, key, record);
         database.write(batch);
         assertThatThrownBy(() -> all(0)).isInstanceOf(CorruptDataException.class);

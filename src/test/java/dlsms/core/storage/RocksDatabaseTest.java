@@ -3,8 +3,8 @@ package dlsms.core.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.SeatEvent;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.LibraryEvent;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.NodeId;
 import java.io.IOException;
@@ -86,7 +86,7 @@ class RocksDatabaseTest {
     @Test
     void missingDiskNumberIsGenerated() {
         try (var database = new RocksDatabase(folder, SELF)) {
-            Batch batch = database.batch();
+            RocksBatch batch = database.batch();
             batch.delete(ColumnFamily.META, MetaKey.DISK);
             database.writeSynced(batch);
         }
@@ -103,8 +103,8 @@ class RocksDatabaseTest {
     void folderFromAnotherClusterIsRefused() {
         try (var database = new RocksDatabase(folder, SELF)) {
             database.requireCluster("any, for it has none yet");
-            List<SeatEvent> events = List.of(new SeatEvent.ClusterInitialized(new Cluster("c1", new byte[] {1})));
-            new SeatStore(database).write(SeatRecordsContract.change(1, events));
+            List<LibraryEvent> events = List.of(new LibraryEvent.ClusterInitialized(new Cluster("c1", new byte[] {1})));
+            new LibraryStore(database).write(LibraryRecordsContract.change(1, events));
         }
         try (var database = new RocksDatabase(folder, SELF)) {
             assertThat(database.clusterId()).contains("c1");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.seat.state.LastIds;
+import dlsms.core.model.state.LastIds;
 import dlsms.engine.node.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
@@ -56,7 +56,7 @@ class RocksLogStoreTest implements LogStoreContract {
     @Override
     public void applied(long index) {
         var applied = new AppliedState(new LogPosition(1, index), 1, 1, new LastIds(0, 0, 0, 0));
-        new SeatStore(database).write(new StateChange(applied, List.of(), List.of(), List.of(), index + 1));
+        new LibraryStore(database).write(new StateChange(applied, List.of(), List.of(), List.of(), index + 1));
     }
 
     @Test
@@ -72,11 +72,11 @@ class RocksLogStoreTest implements LogStoreContract {
     @Test
     void foundingMembersArePermanentAndCanBeSetOnlyOnce() {
         assertThat(store.membership()).isEmpty();
-        store.found(Entries.voters("n1", "n2"));
+        store.storeFounders(Entries.voters("n1", "n2"));
         reopened();
         var founders = new MembershipAt(0, Entries.voters("n1", "n2"));
         assertThat(store.membership()).contains(founders);
-        assertThatThrownBy(() -> store.found(Entries.voters("n1"))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> store.storeFounders(Entries.voters("n1"))).isInstanceOf(IllegalStateException.class);
         store.append(Optional.of(new HardState(1, Optional.empty())), Entries.ofTerm(1, 7));
         assertThat(store.restore(0, ALL, ALL).memberships()).containsExactly(founders);
         applied(4);
@@ -89,7 +89,7 @@ class RocksLogStoreTest implements LogStoreContract {
         var first = Entries.ofTerm(1, 4);
         var five = Entries.members(first.getLast(), 1, Entries.voters("n1", "n2"));
         store.append(Optional.of(new HardState(1, Optional.empty())), first);
-        store.found(Entries.voters("n1"));
+        store.storeFounders(Entries.voters("n1"));
         store.append(NO_STATE, List.of(five));
         assertThat(reopened().restore(0, ALL, ALL).memberships())
                 .containsExactly(
@@ -101,7 +101,7 @@ class RocksLogStoreTest implements LogStoreContract {
         store.append(Optional.of(new HardState(1, Optional.empty())), Entries.ofTerm(1, 7));
         applied(4);
         store.compact(4);
-        Batch batch = database.batch();
+        RocksBatch batch = database.batch();
         batch.delete(ColumnFamily.META, MetaKey.BASE);
         database.writeSynced(batch);
         assertThatThrownBy(this::reopened).isInstanceOf(CorruptDataException.class);

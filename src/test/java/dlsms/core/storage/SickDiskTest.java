@@ -81,7 +81,7 @@ class SickDiskTest {
     void fullDiskRefusesWritesAndRecoversWhenSpaceIsFreed() throws IOException {
         try (var database = new RocksDatabase(small.resolve("n1"), SELF)) {
             var log = new RocksLogStore(database);
-            var records = new SeatStore(database);
+            var records = new LibraryStore(database);
             LogEntry first = Entries.ofTerm(1, 1).getFirst();
             log.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of(first));
             fillUp(1 << 20);
@@ -90,7 +90,7 @@ class SickDiskTest {
             // Reads still work, but all writes fail, even those small enough to fit.
             assertThat(log.read(new LogReadRequest(2, 1))).containsExactly(acknowledged.getFirst());
             assertThatThrownBy(database::probe).isInstanceOf(DiskException.class);
-            assertThatThrownBy(() -> records.write(SeatRecordsContract.change(1, List.of())))
+            assertThatThrownBy(() -> records.write(LibraryRecordsContract.change(1, List.of())))
                     .isInstanceOf(DiskException.class);
             for (int tries = 0; tries < 3; tries++) {
                 assertStillFull(database);
@@ -99,11 +99,12 @@ class SickDiskTest {
             database.reopen();
             database.probe();
             assertHolds(log, first, acknowledged);
-            records.write(SeatRecordsContract.change(1, List.of()));
+            records.write(LibraryRecordsContract.change(1, List.of()));
             LogEntry last = log.restore(1, 0, Long.MAX_VALUE).suffix().getLast();
             log.append(Optional.of(new HardState(2, Optional.empty())), Entries.after(last, 2, 3));
         }
-        assertThat(FolderVerification.of(small.resolve("n1")).lines()).noneMatch(line -> line.startsWith("PROBLEM"));
+        assertThat(FolderVerification.verify(small.resolve("n1")).lines())
+                .noneMatch(line -> line.startsWith("PROBLEM"));
     }
 
     private static void assertStillFull(RocksDatabase database) {

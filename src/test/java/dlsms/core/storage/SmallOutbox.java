@@ -6,7 +6,7 @@ public final class SmallOutbox {
     private SmallOutbox() {}
 
     /** Returns a store whose outbox keeps the events of about {@code entriesMax} entries. */
-    public static SeatStore of(RocksDatabase database, long entriesMax) {
-        return new SeatStore(database, new OutboxLimits(entriesMax, 1, 1L << 30, 0));
+    public static LibraryStore of(RocksDatabase database, long entriesMax) {
+        return new LibraryStore(database, new OutboxLimits(entriesMax, 1, 1L << 30, 0));
     }
 }

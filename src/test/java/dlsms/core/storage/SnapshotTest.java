@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.seat.state.LastIds;
+import dlsms.core.model.state.LastIds;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.node.SnapshotStaging;
@@ -110,7 +110,7 @@ class SnapshotTest {
     void installingASnapshotAdoptsItsHigherTerm() {
         var later = Entries.after(source.last(), 5, 1);
         source.log.append(Optional.of(new HardState(5, Optional.empty())), later);
-        var state = SeatRecordsContract.change(later.getFirst().index(), List.of());
+        var state = LibraryRecordsContract.change(later.getFirst().index(), List.of());
         var applied = new AppliedState(
                 later.getFirst().position(), 1, 1, state.applied().lastIds());
         source.records.write(new StateChange(applied, List.of(), List.of(), List.of(), 1));
@@ -148,7 +148,7 @@ class SnapshotTest {
             List<byte[]> all = chunks(reader);
             long next = staging().begin(reader.meta());
             for (byte[] chunk : all) {
-                staging().take(next, chunk);
+                staging().write(next, chunk);
                 next += 1;
                 reopenTarget();
                 assertThat(staging().begin(reader.meta())).isEqualTo(next);
@@ -175,8 +175,8 @@ class SnapshotTest {
         try (SnapshotReader reader = source.snapshots.open()) {
             List<byte[]> all = chunks(reader);
             staging().begin(reader.meta());
-            staging().take(0, all.get(0));
-            staging().take(1, all.get(1));
+            staging().write(0, all.get(0));
+            staging().write(1, all.get(1));
             reopenTarget();
             assertThat(staging().begin(reader.meta())).isEqualTo(2);
             long chunks = FilledDatabase.send(reader, staging());
@@ -195,7 +195,7 @@ class SnapshotTest {
                 SnapshotReader other = source.snapshots.open()) {
             List<byte[]> all = chunks(reader);
             byte[] fits = all.getFirst();
-            assertThatThrownBy(() -> staging().take(0, fits)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> staging().write(0, fits)).isInstanceOf(IllegalArgumentException.class);
             staging().begin(reader.meta());
             for (int at = 0; at < fits.length; at += fits.length / 50) {
                 byte[] flipped = fits.clone();
@@ -209,7 +209,7 @@ class SnapshotTest {
             assertRefused(0, new byte[0]);
             assertRefused(0, new byte[SnapshotChunk.BYTES_MAX + 1]);
             assertThatThrownBy(() -> staging().complete(1)).isInstanceOf(IllegalArgumentException.class);
-            staging().take(0, fits);
+            staging().write(0, fits);
             assertRefused(0, fits);
             assertThatThrownBy(() -> staging().complete(1)).isInstanceOf(IllegalArgumentException.class);
             FilledDatabase.send(reader, staging());
@@ -219,7 +219,7 @@ class SnapshotTest {
     }
 
     private void assertRefused(long number, byte[] chunk) {
-        assertThatThrownBy(() -> staging().take(number, chunk)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> staging().write(number, chunk)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -231,7 +231,7 @@ class SnapshotTest {
             staging().begin(later);
             List<byte[]> all = chunks(reader);
             for (int number = 0; number < all.size(); number++) {
-                staging().take(number, all.get(number));
+                staging().write(number, all.get(number));
             }
             assertThatThrownBy(() -> staging().complete(all.size())).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> target.database.install(later)).isInstanceOf(DiskException.class);
@@ -257,7 +257,7 @@ class SnapshotTest {
         byte[] key = BigEndianKeys.ofNumber(3);
         byte[] record = source.database.get(ColumnFamily.SEATS, key).orElseThrow();
         record[record.length - 1] ^= 1;
-        Batch batch = source.database.batch();
+        RocksBatch batch = source.database.batch();
         batch.put(ColumnFamily.SEATS, key, record);
         source.database.write(batch);
         try (SnapshotReader reader = source.snapshots.open()) {
@@ -301,7 +301,7 @@ class SnapshotTest {
     void obsoleteStagedSnapshotIsDeletedAtStartup() {
         try (SnapshotReader reader = source.snapshots.open()) {
             staging().begin(reader.meta());
-            staging().take(0, reader.chunk(0).orElseThrow());
+            staging().write(0, reader.chunk(0).orElseThrow());
             reopenTarget();
             assertThat(Folders.databases(temporary.resolve("target"))).containsExactly("db", "db-1");
         }
@@ -357,10 +357,10 @@ class SnapshotTest {
             FilledDatabase.send(reader, staging());
             copies.add(Folders.copy(folder, temporary.resolve("complete")));
         }
-        NodeMetadata carried = target.database.reading(live -> NodeMetadata.from(live, meta));
+        NodeMetadata carried = target.database.withFolder(live -> NodeMetadata.from(live, meta));
         target.database.staging().seal(meta, carried);
         copies.add(Folders.copy(folder, temporary.resolve("sealed")));
-        var folders = LiveFolder.asItIs(folder);
+        var folders = LiveFolder.inspect(folder);
         Path prepared = folders.prepare();
         copies.add(Folders.copy(folder, temporary.resolve("prepared")));
         for (Path copy : copies) {
@@ -370,7 +370,7 @@ class SnapshotTest {
         Path committed = Folders.copy(folder, temporary.resolve("committed"));
         assertHolds(committed, source.contents(), "db-1");
         Path cleaned = Folders.copy(committed, temporary.resolve("cleaned"));
-        folders.clean();
+        folders.deleteLeftovers();
         assertHolds(cleaned, source.contents(), "db-1");
     }
 
@@ -380,7 +380,7 @@ class SnapshotTest {
             assertThat(Folders.databases(folder)).first().isEqualTo(live);
             assertThat(folder.resolve("current.new")).doesNotExist();
             long applied =
-                    opened.database.reading(AppliedRecords::read).position().index();
+                    opened.database.withFolder(AppliedRecords::read).position().index();
             assertThat(opened.log.restore(applied, 0, Long.MAX_VALUE).appliedIndex())
                     .isEqualTo(applied);
         }

@@ -63,7 +63,7 @@ class StagingTest {
         source.fill(100, 100_000);
         try (SnapshotReader reader = source.snapshots.open()) {
             staging().begin(reader.meta());
-            staging().take(0, reader.chunk(0).orElseThrow());
+            staging().write(0, reader.chunk(0).orElseThrow());
             moveToSmallDisk();
             int free = (int) FolderFiles.usableBytes(staged);
             Path ballast = Files.write(staged.resolve("ballast"), new byte[free - (1 << 20)]);
@@ -99,7 +99,7 @@ class StagingTest {
     private long takeAll(SnapshotReader reader) {
         long number = staging().begin(reader.meta());
         for (var chunk = reader.chunk(number); chunk.isPresent(); chunk = reader.chunk(number)) {
-            staging().take(number, chunk.get());
+            staging().write(number, chunk.get());
             number += 1;
         }
         return number;
@@ -107,7 +107,7 @@ class StagingTest {
 
     private void corruptStagedDatabase() {
         try (var folder = RocksFolder.open(staged, new RocksOptions())) {
-            Batch batch = folder.batch();
+            RocksBatch batch = folder.batch();
             byte[] record = folder.get(ColumnFamily.META, MetaKey.APPLIED).orElseThrow();
             record[record.length - 1] ^= 1;
             batch.put(ColumnFamily.META, MetaKey.APPLIED, record);

@@ -14,11 +14,11 @@ import java.util.concurrent.CountDownLatch;
 final class BreakableLog implements LogStore {
 
     private final MemoryLogStore log = new MemoryLogStore();
-    final CountDownLatch held = new CountDownLatch(1);
+    final CountDownLatch writeBlocked = new CountDownLatch(1);
     final CountDownLatch release = new CountDownLatch(1);
     volatile boolean broken;
     volatile RuntimeException failure = new IllegalStateException("the disk is broken");
-    volatile boolean hold;
+    volatile boolean blocksWrites;
 
     @Override
     public RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax) {
@@ -30,8 +30,8 @@ final class BreakableLog implements LogStore {
         if (broken && !entries.isEmpty()) {
             throw failure;
         }
-        if (hold && !entries.isEmpty()) {
-            held.countDown();
+        if (blocksWrites && !entries.isEmpty()) {
+            writeBlocked.countDown();
             waitForRelease();
         }
         log.append(hardState, entries);

@@ -1,8 +1,8 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N2;
-import static dlsms.engine.node.Rig.N3;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N2;
+import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.engine.raft.LogEntry;
@@ -17,14 +17,14 @@ class ClusterClockTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final Rig rig = new Rig(N1, N2, N3);
+    private final NodeHarness rig = new NodeHarness(N1, N2, N3);
 
     @Test
     void leaderWithAWrongClockUsesTheMajoritysTime() {
         othersAreAhead(HOUR, HOUR);
         rig.elected();
         assertThat(stampAhead()).isEqualTo(HOUR);
-        assertThat(rig.node.view().clock().offMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
+        assertThat(rig.node.view().clock().offsetMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
         assertThat(rig.node.clockReport()).isEqualTo(new Peers.ClockReport(rig.clock.wallMicros(), true));
     }
 
@@ -44,7 +44,7 @@ class ClusterClockTest {
 
     @Test
     void singleNodeUsesItsOwnClock() {
-        var alone = new Rig(N1);
+        var alone = new NodeHarness(N1);
         alone.ticks(3);
         var done = alone.propose("a", LONG);
         alone.ticks(3);
@@ -77,14 +77,14 @@ class ClusterClockTest {
 
     @Test
     void leaderWithoutClockReadingsDelaysLocalProposalsAndRefusesForwardedOnes() {
-        rig.clocksUnheard = true;
+        rig.dropsClockRequests = true;
         rig.elected();
         var own = rig.propose("a", LONG);
         rig.ticks(3);
         assertThat(own).isNotDone();
         assertThat(rig.proposeHere("b", LONG).join()).isInstanceOf(ProposalOutcome.Refused.class);
 
-        rig.clocksUnheard = false;
+        rig.dropsClockRequests = false;
         rig.ticks(5);
         rig.appendedAtN2(rig.node.status().last().index());
         rig.tick();

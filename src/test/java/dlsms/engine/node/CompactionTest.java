@@ -1,7 +1,7 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N3;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,7 +68,7 @@ class CompactionTest {
     }
 
     private Compaction compaction(int entriesMax, long bytesMax) {
-        return new Compaction(new NodeSettings.Upkeep(entriesMax, bytesMax, SECOND), log, clock, counters);
+        return new Compaction(new NodeSettings.Maintenance(entriesMax, bytesMax, SECOND), log, clock, counters);
     }
 
     private static RaftStatus status(long base, long last, PeerStatus... peers) {
@@ -92,7 +92,7 @@ class CompactionTest {
 
     private long advance(Compaction compaction, RaftStatus status, long durable) {
         log.compacted.clear();
-        compaction.advance(status, durable);
+        compaction.compactIfNeeded(status, durable);
         return log.compacted.isEmpty() ? status.base().index() : log.compacted.getFirst();
     }
 
@@ -107,7 +107,7 @@ class CompactionTest {
     void oversizedLogIsCompactedToAQuarterOfTheEntryLimit() {
         assertThat(advance(compaction(1_000, MEBIBYTE), status(0, 1_001), 1_001))
                 .isEqualTo(751);
-        assertThat(counters.snapshot(0, 0).upkeep().entriesCompacted()).isEqualTo(751);
+        assertThat(counters.snapshot(0, 0).maintenance().entriesCompacted()).isEqualTo(751);
     }
 
     @Test
@@ -144,24 +144,24 @@ class CompactionTest {
     @Test
     void entriesAfterAnInFlightSnapshotAreKept() {
         var compaction = compaction(1_000, MEBIBYTE);
-        compaction.snapshotAsked(N3, 400);
-        compaction.snapshotAsked(N3, 900);
+        compaction.onSnapshotRequested(N3, 400);
+        compaction.onSnapshotRequested(N3, 900);
         assertThat(advance(compaction, status(0, 1_500), 1_500))
                 .as("the first may be gone on with")
                 .isEqualTo(400);
-        compaction.snapshotSent(N3, true);
-        clock.pass(Duration.ofMinutes(2));
+        compaction.onSnapshotSent(N3, true);
+        clock.advance(Duration.ofMinutes(2));
         assertThat(advance(compaction, status(400, 1_500), 1_500)).isEqualTo(1_250);
     }
 
     @Test
     void failedSnapshotStopsDelayingCompactionAfterATimeout() {
         var compaction = compaction(1_000, MEBIBYTE);
-        compaction.snapshotAsked(N3, 400);
-        compaction.snapshotSent(N3, false);
-        clock.pass(Duration.ofMinutes(9));
+        compaction.onSnapshotRequested(N3, 400);
+        compaction.onSnapshotSent(N3, false);
+        clock.advance(Duration.ofMinutes(9));
         assertThat(advance(compaction, status(0, 1_500), 1_500)).isEqualTo(400);
-        clock.pass(Duration.ofMinutes(2));
+        clock.advance(Duration.ofMinutes(2));
         assertThat(advance(compaction, status(400, 1_500), 1_500)).isEqualTo(1_250);
     }
 
@@ -188,9 +188,10 @@ class CompactionTest {
 
     @Test
     void limitsBelowTheMinimumAreRefused() {
-        assertThatThrownBy(() -> new NodeSettings.Upkeep(3, MEBIBYTE, SECOND)).hasMessageContaining("logEntriesMax");
-        assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_023, SECOND)).hasMessageContaining("logBytesMax");
-        assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_024, Duration.ZERO))
+        assertThatThrownBy(() -> new NodeSettings.Maintenance(3, MEBIBYTE, SECOND))
+                .hasMessageContaining("logEntriesMax");
+        assertThatThrownBy(() -> new NodeSettings.Maintenance(4, 1_023, SECOND)).hasMessageContaining("logBytesMax");
+        assertThatThrownBy(() -> new NodeSettings.Maintenance(4, 1_024, Duration.ZERO))
                 .hasMessageContaining("writeLatencyMax");
     }
 
@@ -199,9 +200,9 @@ class CompactionTest {
      */
     @Test
     void mainLoopCompactsOnTicks() {
-        var rig = new Rig(
+        var rig = new NodeHarness(
                 new NodeSettings.Limits(100, 100_000, 100, 100, 100_000, 100, 200),
-                new NodeSettings.Upkeep(8, MEBIBYTE, SECOND),
+                new NodeSettings.Maintenance(8, MEBIBYTE, SECOND),
                 N1);
         rig.ticks(60);
         for (int i = 0; i < 40; i++) {

@@ -36,7 +36,7 @@ class HungDiskTest {
             var settings = new NodeSettings(raft, Duration.ofMillis(10), NodeSettings.Limits.DEFAULT);
             var log = new BreakableLog();
             var machine = new ListMachine();
-            var ports = new NodePorts(log, new NoDisk(), machine, new Calls(id), Clock.system());
+            var ports = new NodePorts(log, new NoOpDisk(), machine, new Calls(id), Clock.system());
             places.put(id, new TestNode(new Node(settings, ports), log, machine));
         }
         places.values().forEach(place -> place.node().start());
@@ -45,7 +45,7 @@ class HungDiskTest {
     @AfterEach
     void close() {
         places.values().forEach(place -> {
-            place.log().hold = false;
+            place.log().blocksWrites = false;
             place.log().release.countDown();
         });
         places.values().forEach(place -> place.node().close());
@@ -61,7 +61,7 @@ class HungDiskTest {
                 .until(() -> any(place -> place != old && applies(place, "without it")), Optional::isPresent);
         assertThat(old.machine().commands()).doesNotContain("without it");
 
-        old.log().hold = false;
+        old.log().blocksWrites = false;
         old.log().release.countDown();
         await().atMost(PATIENCE).until(() -> old.machine().commands().contains("without it"));
     }
@@ -71,9 +71,9 @@ class HungDiskTest {
         TestNode leader = await().atMost(PATIENCE)
                 .until(() -> any(place -> applies(place, "before")), Optional::isPresent)
                 .orElseThrow();
-        leader.log().hold = true;
+        leader.log().blocksWrites = true;
         propose(leader, "hangs");
-        await().atMost(PATIENCE).until(() -> leader.log().held.getCount() == 0);
+        await().atMost(PATIENCE).until(() -> leader.log().writeBlocked.getCount() == 0);
         return leader;
     }
 
@@ -87,7 +87,7 @@ class HungDiskTest {
 
     private static CompletableFuture<ProposalOutcome> propose(TestNode place, String command) {
         Deadline deadline = Deadline.in(Duration.ofSeconds(1), place.node().clock());
-        return place.node().proposeHere(Rig.bytes(command), deadline);
+        return place.node().proposeLocally(NodeHarness.bytes(command), deadline);
     }
 
     private final class Calls implements Peers {
@@ -100,7 +100,7 @@ class HungDiskTest {
 
         @Override
         public void send(List<Envelope> messages) {
-            messages.forEach(each -> places.get(each.to()).node().received(self, each.message()));
+            messages.forEach(each -> places.get(each.to()).node().receive(self, each.message()));
         }
 
         @Override
@@ -112,6 +112,6 @@ class HungDiskTest {
         public void sendSnapshot(NodeId to) {}
 
         @Override
-        public void members(Membership membership) {}
+        public void updateMembers(Membership membership) {}
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N2;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.engine.raft.Input;
@@ -24,11 +24,11 @@ class InboxTest {
     private final Inbox inbox = new Inbox(
             new NodeSettings(
                     new RaftSettings(N1, new TreeSet<>(List.of(N1, N2)), 10, 2, RaftSettings.Limits.DEFAULT),
-                    Rig.TICK,
-                    Rig.LIMITS),
+                    NodeHarness.TICK,
+                    NodeHarness.LIMITS),
             clock,
             counters,
-            Inbox.Waiting.NEVER,
+            Inbox.WaitMode.NEVER,
             IoThread.NONE);
 
     /**
@@ -38,10 +38,10 @@ class InboxTest {
     void fullInboxKeepsTheLatestStatusEventPerNode() throws InterruptedException {
         for (int i = 0; i < 10; i++) {
             inbox.offer(N2, VOTE);
-            inbox.tell(new Input.PeerLost(N2), Optional.of(N2));
-            inbox.tell(new Input.SnapshotSent(N2, i == 9), Optional.of(N2));
+            inbox.putStatusUpdate(new Input.PeerLost(N2), Optional.of(N2));
+            inbox.putStatusUpdate(new Input.SnapshotSent(N2, i == 9), Optional.of(N2));
         }
-        inbox.tell(new Input.PeerLost(N1), Optional.of(N1));
+        inbox.putStatusUpdate(new Input.PeerLost(N1), Optional.of(N1));
         assertThat(inbox.isEmpty()).isFalse();
         assertThat(inbox.drain(10).subList(0, 3))
                 .containsExactly(new Input.PeerLost(N2), new Input.SnapshotSent(N2, true), new Input.PeerLost(N1));
@@ -53,7 +53,7 @@ class InboxTest {
         inbox.offer(at -> Optional.of(new Input.Propose(7, at.wallMicros(), new byte[0])));
         inbox.offer(N2, VOTE);
         inbox.addOwn(new Input.Received(N1, VOTE));
-        clock.pass(Rig.TICK);
+        clock.advance(NodeHarness.TICK);
 
         List<Input> inputs = inbox.drain(10);
 
@@ -67,7 +67,7 @@ class InboxTest {
     @Test
     void proposalIsTimestampedWhenItIsDrained() throws InterruptedException {
         inbox.offer(at -> Optional.of(new Input.Propose(7, at.wallMicros(), new byte[0])));
-        clock.pass(Duration.ofSeconds(3));
+        clock.advance(Duration.ofSeconds(3));
 
         var proposal = (Input.Propose) inbox.drain(10).getFirst();
 
@@ -76,33 +76,34 @@ class InboxTest {
 
     @Test
     void longPauseProducesASingleTick() throws InterruptedException {
-        clock.pass(Duration.ofHours(1));
+        clock.advance(Duration.ofHours(1));
         assertThat(inbox.drain(10)).containsExactly(new Input.Tick());
         assertThat(inbox.drain(10)).isEmpty();
-        clock.pass(Rig.TICK);
+        clock.advance(NodeHarness.TICK);
         assertThat(inbox.drain(10)).containsExactly(new Input.Tick());
     }
 
     @Test
     void lateTurnDoesNotShiftTheTickSchedule() throws InterruptedException {
-        clock.pass(Rig.TICK.plusMillis(10));
+        clock.advance(NodeHarness.TICK.plusMillis(10));
         assertThat(inbox.drain(10)).hasSize(1);
-        clock.pass(Rig.TICK.minusMillis(10));
+        clock.advance(NodeHarness.TICK.minusMillis(10));
         assertThat(inbox.drain(10)).hasSize(1);
     }
 
     @Test
     void fullInboxDropsPeerMessagesButNeverOwnPromises() throws InterruptedException {
-        for (int i = 0; i < Rig.LIMITS.inboxInputsMax(); i++) {
+        for (int i = 0; i < NodeHarness.LIMITS.inboxInputsMax(); i++) {
             assertThat(inbox.offer(N2, VOTE)).isTrue();
             inbox.addOwn(new Input.Received(N1, VOTE));
             inbox.addOwn(new Input.Received(N1, VOTE));
         }
         assertThat(inbox.offer(N2, VOTE)).isFalse();
         assertThat(counters.snapshot(0, 0).messagesDropped()).isEqualTo(1);
-        int own = 2 * Rig.LIMITS.inboxInputsMax();
-        assertThat(inbox.drain(Rig.LIMITS.inputsPerTurnMax())).hasSize(own + Rig.LIMITS.inputsPerTurnMax());
-        assertThat(inbox.drain(Rig.LIMITS.inputsPerTurnMax())).hasSize(1);
+        int own = 2 * NodeHarness.LIMITS.inboxInputsMax();
+        assertThat(inbox.drain(NodeHarness.LIMITS.inputsPerTurnMax()))
+                .hasSize(own + NodeHarness.LIMITS.inputsPerTurnMax());
+        assertThat(inbox.drain(NodeHarness.LIMITS.inputsPerTurnMax())).hasSize(1);
     }
 
     @Test
@@ -116,7 +117,7 @@ class InboxTest {
 
     @Test
     void requestOverTheLimitIsRefused() {
-        for (int i = 0; i < Rig.LIMITS.inboxInputsMax(); i++) {
+        for (int i = 0; i < NodeHarness.LIMITS.inboxInputsMax(); i++) {
             assertThat(inbox.offer(stamp -> Optional.empty())).isTrue();
         }
         assertThat(inbox.offer(stamp -> Optional.empty())).isFalse();

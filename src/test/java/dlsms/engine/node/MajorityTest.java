@@ -10,22 +10,22 @@ import org.junit.jupiter.api.Test;
 class MajorityTest {
 
     private static final int ELECTION_TICKS = 10;
-    private static final int PATIENCE_TICKS = MajorityWatch.PATIENCE * ELECTION_TICKS;
+    private static final int PATIENCE_TICKS = MajorityMonitor.GRACE_TIMEOUTS * ELECTION_TICKS;
     private static final Duration LONG = Duration.ofHours(1);
 
-    private final Rig rig = new Rig(Rig.N1, Rig.N2, Rig.N3);
+    private final NodeHarness rig = new NodeHarness(NodeHarness.N1, NodeHarness.N2, NodeHarness.N3);
 
     @Test
     void majorityIsLostAfterATimeoutAndRegainedOnReconnect() {
-        rig.away.addAll(List.of(Rig.N2, Rig.N3));
+        rig.disconnected.addAll(List.of(NodeHarness.N2, NodeHarness.N3));
 
         rig.ticks(PATIENCE_TICKS - 1);
         assertThat(rig.node.majority().lost()).isFalse();
         rig.tick();
 
         assertThat(rig.node.majority()).isEqualTo(new Majority(1, 2, 3, List.of("n2", "n3"), true));
-        assertThat(rig.node.majority().sentence()).isEqualTo("1 of 3 nodes answers, 2 are needed");
-        rig.away.remove(Rig.N3);
+        assertThat(rig.node.majority().describe()).isEqualTo("1 of 3 nodes answers, 2 are needed");
+        rig.disconnected.remove(NodeHarness.N3);
         rig.tick();
         assertThat(rig.node.majority()).isEqualTo(new Majority(2, 2, 3, List.of("n2"), false));
     }
@@ -33,7 +33,7 @@ class MajorityTest {
     @Test
     void longElectionDoesNotCountAsALostMajority() {
         var waits = rig.propose("a", LONG);
-        rig.away.add(Rig.N3);
+        rig.disconnected.add(NodeHarness.N3);
 
         rig.ticks(10 * PATIENCE_TICKS);
 
@@ -46,9 +46,9 @@ class MajorityTest {
     void briefDisconnectionsFailNoRequests() {
         var waits = rig.propose("a", LONG);
         for (int i = 0; i < 5; i++) {
-            rig.away.addAll(List.of(Rig.N2, Rig.N3));
+            rig.disconnected.addAll(List.of(NodeHarness.N2, NodeHarness.N3));
             rig.ticks(PATIENCE_TICKS - 1);
-            rig.away.clear();
+            rig.disconnected.clear();
             rig.tick();
         }
         assertThat(waits).isNotDone();
@@ -56,7 +56,7 @@ class MajorityTest {
 
     @Test
     void lostMajorityFailsWaitingAndNewRequestsExceptStaleReads() {
-        rig.away.addAll(List.of(Rig.N2, Rig.N3));
+        rig.disconnected.addAll(List.of(NodeHarness.N2, NodeHarness.N3));
         var waits = rig.propose("a", LONG);
         var read = rig.node.read(new ReadLevel.Linearizable(), () -> 1, Deadline.in(LONG, rig.clock));
         rig.ticks(PATIENCE_TICKS);
@@ -81,13 +81,13 @@ class MajorityTest {
         rig.elected();
         var appended = rig.propose("a", LONG);
         rig.tick();
-        rig.away.addAll(List.of(Rig.N2, Rig.N3));
+        rig.disconnected.addAll(List.of(NodeHarness.N2, NodeHarness.N3));
 
         // A new leader waits a little longer for peers that may be reconnecting.
-        for (int i = 0; i < 10 * ELECTION_TICKS && rig.node.leads(); i++) {
+        for (int i = 0; i < 10 * ELECTION_TICKS && rig.node.isLeader(); i++) {
             rig.tick();
         }
-        assertThat(rig.node.leads()).isFalse();
+        assertThat(rig.node.isLeader()).isFalse();
         assertThat(appended).isNotDone();
         rig.ticks(PATIENCE_TICKS);
 
@@ -96,9 +96,9 @@ class MajorityTest {
 
     @Test
     void singleNodeAlwaysHasAMajority() {
-        var alone = new Rig(Rig.N1);
+        var alone = new NodeHarness(NodeHarness.N1);
         alone.ticks(2 * PATIENCE_TICKS);
         assertThat(alone.node.majority()).isEqualTo(new Majority(1, 1, 1, List.of(), false));
-        assertThat(alone.node.majority().sentence()).isEqualTo("1 of 1 node answers, 1 is needed");
+        assertThat(alone.node.majority().describe()).isEqualTo("1 of 1 node answers, 1 is needed");
     }
 }

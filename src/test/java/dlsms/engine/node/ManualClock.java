@@ -8,13 +8,13 @@ public final class ManualClock implements Clock {
     private volatile long nanos = 1_000_000_000L;
     private volatile long wallMicros = 1_700_000_000_000_000L;
 
-    public void pass(Duration time) {
+    public void advance(Duration time) {
         nanos += time.toNanos();
         wallMicros += time.toNanos() / 1_000;
     }
 
     /** Moves only the wall clock, not the monotonic clock. */
-    public void jump(Duration by) {
+    public void jumpWall(Duration by) {
         wallMicros += by.toNanos() / 1_000;
     }
 

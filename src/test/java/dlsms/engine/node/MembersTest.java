@@ -1,8 +1,8 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N2;
-import static dlsms.engine.node.Rig.N3;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N2;
+import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +19,7 @@ class MembersTest {
 
     private static final NodeId N4 = new NodeId("n4");
 
-    private final Rig rig = new Rig(N1, N2, N3);
+    private final NodeHarness rig = new NodeHarness(N1, N2, N3);
 
     private Deadline soon() {
         return Deadline.in(Duration.ofMinutes(1), rig.clock);
@@ -70,7 +70,7 @@ class MembersTest {
         assertThat(early.join())
                 .isInstanceOfSatisfying(
                         ProposalOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).contains("own term"));
+                        refused -> assertThat(refused.reason()).contains("own term"));
         rig.appendedAtN2(1);
         var known = rig.node.addMember("n2", "host:1", soon());
         rig.node.advance();

@@ -34,7 +34,7 @@ class NodeTest {
                     new RaftSettings(N1, new TreeSet<>(List.of(N1)), 4, 2, RaftSettings.Limits.DEFAULT),
                     Duration.ofMillis(5),
                     NodeSettings.Limits.DEFAULT),
-            new NodePorts(log, new NoDisk(), machine, new NoPeers(), clock));
+            new NodePorts(log, new NoOpDisk(), machine, new NoPeers(), clock));
 
     @AfterEach
     void close() {
@@ -116,10 +116,10 @@ class NodeTest {
     void hungLoopIsDetectedAndCallersStillTimeOut() {
         node.start();
         propose("a").join();
-        assertThat(node.hangs()).isFalse();
-        log.hold = true;
+        assertThat(node.isHung()).isFalse();
+        log.blocksWrites = true;
         var inHand = node.propose(new byte[1], Deadline.in(SHORT, clock));
-        await().until(() -> log.held.getCount() == 0);
+        await().until(() -> log.writeBlocked.getCount() == 0);
         var inInbox = node.propose(new byte[1], Deadline.in(SHORT, clock));
         var read = node.read(new ReadLevel.AtLeast(0), machine::commands, Deadline.in(SHORT, clock));
         var patient = propose("b");
@@ -127,16 +127,16 @@ class NodeTest {
         assertThat(inHand.join()).isEqualTo(new ProposalOutcome.Unknown("the node hangs"));
         assertThat(inInbox.join()).isInstanceOf(ProposalOutcome.Unknown.class);
         assertThat(read.join()).isInstanceOf(ReadResult.NotConfirmed.class);
-        assertThat(node.hangs()).isTrue();
+        assertThat(node.isHung()).isTrue();
         assertThat(node.view().disk().health()).isEqualTo("sick");
         assertThat(patient).isNotDone();
 
-        log.hold = false;
+        log.blocksWrites = false;
         log.release.countDown();
         assertThat(patient.join()).isInstanceOf(AppliedProposal.class);
-        await().until(() -> !node.hangs() && node.counters().readsWaiting() == 0);
+        await().until(() -> !node.isHung() && node.counters().readsWaiting() == 0);
         assertThat(node.counters().proposalsWaiting()).isZero();
-        assertThat(node.counters().upkeep().loopHangs()).isEqualTo(1);
+        assertThat(node.counters().maintenance().loopHangs()).isEqualTo(1);
         assertThat(machine.commands())
                 .as("the one in the inbox is not made any more")
                 .hasSize(3);
@@ -146,9 +146,9 @@ class NodeTest {
     void closeWaitsForTheCurrentTurn() {
         node.start();
         propose("a").join();
-        log.hold = true;
+        log.blocksWrites = true;
         var running = propose("b");
-        await().until(() -> log.held.getCount() == 0);
+        await().until(() -> log.writeBlocked.getCount() == 0);
         var closing = CompletableFuture.runAsync(node::close);
         assertThat(closing).isNotDone();
         log.release.countDown();
@@ -189,6 +189,6 @@ class NodeTest {
         public void sendSnapshot(NodeId to) {}
 
         @Override
-        public void members(Membership membership) {}
+        public void updateMembers(Membership membership) {}
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
+import static dlsms.engine.node.NodeHarness.N1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ProposalBatcherTest {
 
     private static final long BATCH_NANOS = 1_000_000;
-    private static final NodeSettings.Gather SETTINGS = NodeSettings.Gather.DEFAULT;
+    private static final NodeSettings.Batching SETTINGS = NodeSettings.Batching.DEFAULT;
     private static final int PER_TURN_MAX = NodeSettings.Limits.DEFAULT.inputsPerTurnMax();
 
     private final ProposalBatcher batcher = new ProposalBatcher(
@@ -28,7 +28,7 @@ class ProposalBatcherTest {
         for (int i = 0; i < 3; i++) {
             begin();
             now += BATCH_NANOS;
-            batcher.batchEnded(1, now);
+            batcher.onBatchEnded(1, now);
         }
     }
 
@@ -38,7 +38,7 @@ class ProposalBatcherTest {
         assertThat(arrive(3)).isZero();
         assertThat(take()).isZero();
         now += BATCH_NANOS;
-        batcher.batchEnded(1, now);
+        batcher.onBatchEnded(1, now);
         assertThat(batcher.isDue(now)).isTrue();
         assertThat(take()).isEqualTo(3);
     }
@@ -47,7 +47,7 @@ class ProposalBatcherTest {
     void waitForASlowBatchTimesOut() {
         begin();
         arrive(3);
-        now += SETTINGS.underWayMax().toNanos() - 1;
+        now += SETTINGS.inFlightWaitMax().toNanos() - 1;
         assertThat(batcher.isDue(now)).isFalse();
         assertThat(batcher.sleepNanos(now, 25_000_000)).isEqualTo(1);
         now += 1;
@@ -62,7 +62,7 @@ class ProposalBatcherTest {
         begin();
         arrive(3);
         now += BATCH_NANOS;
-        batcher.batchEnded(12, now);
+        batcher.onBatchEnded(12, now);
         assertThat(arrive(11)).isZero();
         assertThat(take()).isZero();
         assertThat(batcher.add(proposal(), now)).as("wakes the loop").isTrue();
@@ -74,7 +74,7 @@ class ProposalBatcherTest {
     void waitForReturningCallersIsTimeLimited() {
         begin();
         now += BATCH_NANOS;
-        batcher.batchEnded(12, now);
+        batcher.onBatchEnded(12, now);
         arrive(1);
         now += 2 * BATCH_NANOS - 1;
         assertThat(batcher.isDue(now)).isFalse();
@@ -83,10 +83,10 @@ class ProposalBatcherTest {
         assertThat(take()).isEqualTo(1);
 
         begin();
-        now += SETTINGS.pauseMax().toNanos();
-        batcher.batchEnded(12, now);
+        now += SETTINGS.lingerMax().toNanos();
+        batcher.onBatchEnded(12, now);
         arrive(1);
-        now += SETTINGS.pauseMax().toNanos() - 1;
+        now += SETTINGS.lingerMax().toNanos() - 1;
         assertThat(batcher.isDue(now)).isFalse();
         now += 1;
         assertThat(batcher.isDue(now)).as("at most").isTrue();
@@ -97,7 +97,7 @@ class ProposalBatcherTest {
         begin();
         arrive(PER_TURN_MAX);
         now += BATCH_NANOS;
-        batcher.batchEnded(PER_TURN_MAX, now);
+        batcher.onBatchEnded(PER_TURN_MAX, now);
         assertThat(batcher.isDue(now)).isTrue();
         arrive(5);
         assertThat(take()).isEqualTo(PER_TURN_MAX);
@@ -108,21 +108,21 @@ class ProposalBatcherTest {
     void smallBatchDoesNotDelayTheNextBatch() {
         begin();
         now += BATCH_NANOS;
-        batcher.batchEnded(SETTINGS.answeredMin() - 1, now);
+        batcher.onBatchEnded(SETTINGS.answeredMin() - 1, now);
         begin();
         now += BATCH_NANOS;
-        batcher.batchEnded(SETTINGS.answeredMin(), now);
+        batcher.onBatchEnded(SETTINGS.answeredMin(), now);
         assertThat(batcher.add(proposal(), now)).isFalse();
     }
 
     @Test
     void invalidSettingsAreRefused() {
         var some = Duration.ofMillis(1);
-        assertThatThrownBy(() -> new NodeSettings.Gather(some.negated(), some, 8))
+        assertThatThrownBy(() -> new NodeSettings.Batching(some.negated(), some, 8))
                 .hasMessageContaining("inFlightWaitMax");
-        assertThatThrownBy(() -> new NodeSettings.Gather(some, some.negated(), 8))
+        assertThatThrownBy(() -> new NodeSettings.Batching(some, some.negated(), 8))
                 .hasMessageContaining("pauseMax");
-        assertThatThrownBy(() -> new NodeSettings.Gather(some, some, 1)).hasMessageContaining("answeredMin");
+        assertThatThrownBy(() -> new NodeSettings.Batching(some, some, 1)).hasMessageContaining("answeredMin");
     }
 
     /** Adds {@code count} proposals, and returns how many of them would have woken the loop. */
@@ -138,7 +138,7 @@ class ProposalBatcherTest {
     private void begin() {
         assertThat(batcher.add(proposal(), now)).isTrue();
         assertThat(take()).isEqualTo(1);
-        batcher.batchBegan();
+        batcher.onBatchStarted();
     }
 
     private int take() {

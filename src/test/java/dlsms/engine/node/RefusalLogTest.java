@@ -13,18 +13,18 @@ class RefusalLogTest {
 
     @Test
     void refusalsAreLoggedImmediatelyAndThenSummarizedEveryTenSeconds() {
-        assertThat(log.news()).isEmpty();
+        assertThat(log.pollSummary()).isEmpty();
         counters.refused("readsMax");
-        assertThat(log.news()).contains("readsMax=1");
+        assertThat(log.pollSummary()).contains("readsMax=1");
         for (int i = 0; i < 1_000; i++) {
-            clock.pass(Duration.ofMillis(9));
+            clock.advance(Duration.ofMillis(9));
             counters.refused("proposalsMax");
-            assertThat(log.news()).isEmpty();
+            assertThat(log.pollSummary()).isEmpty();
         }
         counters.refused("readsMax");
-        clock.pass(Duration.ofSeconds(1));
-        assertThat(log.news()).contains("proposalsMax=1000 readsMax=1");
-        clock.pass(Duration.ofMinutes(1));
-        assertThat(log.news()).isEmpty();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(log.pollSummary()).contains("proposalsMax=1000 readsMax=1");
+        clock.advance(Duration.ofMinutes(1));
+        assertThat(log.pollSummary()).isEmpty();
     }
 }

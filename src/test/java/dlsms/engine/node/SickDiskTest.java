@@ -1,8 +1,8 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N2;
-import static dlsms.engine.node.Rig.N3;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N2;
+import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,12 +21,12 @@ class SickDiskTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final int SECOND = 40; // in ticks
 
-    private final Rig rig = new Rig(N1, N2, N3);
+    private final NodeHarness rig = new NodeHarness(N1, N2, N3);
 
     private void lead() {
         rig.elected();
         rig.appendedAtN2(1);
-        rig.forget();
+        rig.clearRecorded();
     }
 
     private boolean handedOver() {
@@ -38,38 +38,38 @@ class SickDiskTest {
     @Test
     void bug14LeaderWithASlowWriteTransfersLeadership() {
         lead();
-        rig.writing = Duration.ofMillis(1_001);
+        rig.writeDuration = Duration.ofMillis(1_001);
         rig.propose("a", LONG);
         rig.node.advance();
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
         rig.appendedAtN2(2);
         rig.node.advance();
-        assertThat(rig.node.leads()).isFalse();
+        assertThat(rig.node.isLeader()).isFalse();
         assertThat(handedOver()).isTrue();
-        assertThat(rig.node.counters().upkeep().diskSick()).isEqualTo(1);
+        assertThat(rig.node.counters().maintenance().diskSick()).isEqualTo(1);
     }
 
     @Test
     void oneSecondWriteDoesNotMarkTheDiskSick() {
         lead();
-        rig.writing = Duration.ofMillis(1_000);
+        rig.writeDuration = Duration.ofMillis(1_000);
         rig.propose("a", LONG);
         rig.node.advance();
         rig.node.advance();
         assertThat(rig.node.view().disk().health()).isEqualTo("good");
-        assertThat(rig.node.leads()).isTrue();
+        assertThat(rig.node.isLeader()).isTrue();
     }
 
     @Test
     void slowDiskIsProbedEverySecondUntilItRecovers() {
         lead();
-        rig.writing = Duration.ofMillis(2_000);
+        rig.writeDuration = Duration.ofMillis(2_000);
         rig.propose("a", LONG);
         rig.node.advance();
         rig.ticks(SECOND + 1);
         assertThat(rig.effects.stream().filter("probe"::equals)).hasSize(1);
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
-        rig.writing = Duration.ZERO;
+        rig.writeDuration = Duration.ZERO;
         rig.ticks(SECOND / 2);
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
         rig.ticks(SECOND);
@@ -79,11 +79,11 @@ class SickDiskTest {
     @Test
     void nodeWithASickDiskDoesNotCampaign() {
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
-        rig.node.diskHealth(DiskHealth.SICK);
-        rig.forget();
+        rig.node.reportDiskHealth(DiskHealth.SICK);
+        rig.clearRecorded();
         rig.ticks(200);
         assertThat(rig.sent).isEmpty();
-        rig.node.diskHealth(DiskHealth.GOOD);
+        rig.node.reportDiskHealth(DiskHealth.GOOD);
         rig.ticks(60);
         assertThat(rig.sent).isNotEmpty();
     }
@@ -92,14 +92,14 @@ class SickDiskTest {
     void failedWriteTransfersLeadershipAndStopsAllPromises() {
         lead();
         var lost = rig.propose("lost", LONG);
-        rig.broken = true;
+        rig.diskFails = true;
         rig.node.advance();
         assertThat(lost.join()).isInstanceOf(ProposalOutcome.Unknown.class);
-        assertThat(rig.node.leads()).isFalse();
+        assertThat(rig.node.isLeader()).isFalse();
         assertThat(handedOver()).isTrue();
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
-        rig.forget();
-        rig.node.received(N3, new Message.RequestVote(7, new LogPosition(6, 9), Message.RequestVote.Reason.ELECTION));
+        rig.clearRecorded();
+        rig.node.receive(N3, new Message.RequestVote(7, new LogPosition(6, 9), Message.RequestVote.Reason.ELECTION));
         rig.ticks(10);
         assertThat(rig.sent).isEmpty();
     }
@@ -111,7 +111,7 @@ class SickDiskTest {
         rig.node.advance();
         rig.appendedAtN2(2);
         assertThat(before.join()).isInstanceOf(AppliedProposal.class);
-        rig.broken = true;
+        rig.diskFails = true;
         rig.propose("lost", LONG);
         rig.node.advance();
         var here = rig.proposeHere("here", LONG);
@@ -129,14 +129,14 @@ class SickDiskTest {
     @Test
     void brokenDiskIsReopenedEverySecondAndTheNodeRejoinsAsAFollower() {
         lead();
-        rig.broken = true;
+        rig.diskFails = true;
         rig.propose("lost", LONG);
         rig.node.advance();
-        rig.forget();
+        rig.clearRecorded();
         rig.ticks(2 * SECOND + 2);
         assertThat(rig.effects).containsExactly("reopen", "reopen");
-        rig.forget();
-        rig.broken = false;
+        rig.clearRecorded();
+        rig.diskFails = false;
         rig.ticks(SECOND);
         assertThat(rig.effects).startsWith("reopen", "reload", "probe");
         assertThat(rig.node.view().disk().health()).isEqualTo("good");
@@ -159,7 +159,7 @@ class SickDiskTest {
     void forwardedProposalKeepsWaitingAfterALocalDiskFailure() {
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var forwarded = rig.propose("forwarded", LONG);
-        rig.broken = true;
+        rig.diskFails = true;
         rig.appendFromN2(
                 1,
                 LogPosition.NONE,
@@ -175,9 +175,9 @@ class SickDiskTest {
         var read = rig.node.read(new ReadLevel.Linearizable(), rig.state::commands, Deadline.in(LONG, rig.clock));
         rig.node.advance();
         rig.propose("lost", LONG);
-        rig.broken = true;
+        rig.diskFails = true;
         rig.node.advance();
-        rig.broken = false;
+        rig.diskFails = false;
         rig.ticks(SECOND + 2);
         assertThat(read).isNotDone();
         rig.sent.clear();
@@ -190,7 +190,7 @@ class SickDiskTest {
                 .map(Message.ReadRequest.class::cast)
                 .findFirst()
                 .orElseThrow();
-        rig.node.received(N2, new Message.ReadGranted(2, request.round(), 1));
+        rig.node.receive(N2, new Message.ReadGranted(2, request.round(), 1));
         rig.node.advance();
         assertThat(read.join()).isInstanceOf(ReadResult.Value.class);
     }
@@ -206,7 +206,7 @@ class SickDiskTest {
     @Test
     void nodeWithAFullDiskRefusesProposalsAsBusyButServesReads() {
         lead();
-        rig.node.diskHealth(DiskHealth.FULL);
+        rig.node.reportDiskHealth(DiskHealth.FULL);
         var refused = rig.propose("a", LONG);
         rig.node.advance();
         assertThat(refused.join()).isEqualTo(new ProposalOutcome.Busy("disk-reserve", 1_000));
@@ -218,9 +218,9 @@ class SickDiskTest {
 
     @Test
     void nodeWithAFullDiskReportsBusyEvenWithoutALeader() {
-        rig.node.diskHealth(DiskHealth.FULL);
+        rig.node.reportDiskHealth(DiskHealth.FULL);
         assertThat(rig.propose("a", LONG).join()).isEqualTo(new ProposalOutcome.Busy("disk-reserve", 1_000));
-        rig.node.diskHealth(DiskHealth.GOOD);
+        rig.node.reportDiskHealth(DiskHealth.GOOD);
         assertThat(rig.propose("a", LONG)).isNotDone();
     }
 
@@ -228,13 +228,13 @@ class SickDiskTest {
     @Test
     void worseOfTwoDiskHealthReportsWins() {
         lead();
-        rig.writing = Duration.ofMillis(2_000);
+        rig.writeDuration = Duration.ofMillis(2_000);
         rig.propose("a", LONG);
         rig.node.advance();
-        rig.node.diskHealth(DiskHealth.GOOD);
+        rig.node.reportDiskHealth(DiskHealth.GOOD);
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
-        rig.writing = Duration.ZERO;
-        rig.node.diskHealth(DiskHealth.FULL);
+        rig.writeDuration = Duration.ZERO;
+        rig.node.reportDiskHealth(DiskHealth.FULL);
         rig.ticks(SECOND + 1);
         assertThat(rig.node.view().disk().health()).isEqualTo("full");
     }

@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** A log store with a fixed delay per entry, so that a node's throughput does not depend on the machine. */
-public record SlowLog(LogStore log, Pace pace) implements LogStore {
+public record SlowLog(LogStore log, WriteDelay delay) implements LogStore {
 
     /** The maximum entries per turn, chosen so that a write stays below the threshold for a sick disk. */
     public static final int ENTRIES_MAX = 50;
 
     /** The delay per entry, which a test may change while the node runs. */
-    public static final class Pace {
+    public static final class WriteDelay {
 
-        public volatile Duration eachEntry = Duration.ZERO;
+        public volatile Duration perEntry = Duration.ZERO;
     }
 
     @Override
@@ -30,7 +30,7 @@ public record SlowLog(LogStore log, Pace pace) implements LogStore {
     @Override
     public void append(Optional<HardState> hardState, List<LogEntry> entries) {
         log.append(hardState, entries);
-        long until = System.nanoTime() + pace.eachEntry.toNanos() * entries.size();
+        long until = System.nanoTime() + delay.perEntry.toNanos() * entries.size();
         for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }

@@ -1,8 +1,8 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N2;
-import static dlsms.engine.node.Rig.N3;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N2;
+import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.engine.raft.LogBase;
@@ -21,9 +21,9 @@ class SnapshotsTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private final Rig rig = new Rig(
+    private final NodeHarness rig = new NodeHarness(
             new NodeSettings.Limits(1_000, 100_000, 1_000, 1_000, 100_000, 100, 200),
-            new NodeSettings.Upkeep(8, 1 << 20, Duration.ofSeconds(1)),
+            new NodeSettings.Maintenance(8, 1 << 20, Duration.ofSeconds(1)),
             N1,
             N2,
             N3);
@@ -36,22 +36,22 @@ class SnapshotsTest {
     @Test
     void stagedSnapshotIsInstalledBeforeItIsAcknowledged() {
         rig.appendFromN2(3, LogPosition.NONE, List.of(), 0);
-        rig.forget();
-        rig.node.snapshotReceived(snapshot(2, 50));
+        rig.clearRecorded();
+        rig.node.onSnapshotReceived(snapshot(2, 50));
         rig.node.advance();
         assertThat(rig.effects.subList(0, 4)).containsExactly("install 50", "reload", "append", "send Appended>n2");
         assertThat(rig.node.view().appliedIndex()).isEqualTo(50);
         assertThat(rig.node.view().disk().snapshotInstalled()).isEqualTo(50);
         assertThat(rig.node.view().disk().logBase()).isEqualTo(50);
-        assertThat(rig.node.counters().upkeep().snapshotsInstalled()).isEqualTo(1);
+        assertThat(rig.node.counters().maintenance().snapshotsInstalled()).isEqualTo(1);
     }
 
     @Test
     void snapshotThatIsNotAheadIsIgnored() {
         rig.elected();
         rig.appendedAtN2(1);
-        rig.forget();
-        rig.node.snapshotReceived(snapshot(1, 1));
+        rig.clearRecorded();
+        rig.node.onSnapshotReceived(snapshot(1, 1));
         rig.node.advance();
         assertThat(rig.effects).noneMatch(each -> each.startsWith("install"));
     }
@@ -63,7 +63,7 @@ class SnapshotsTest {
         rig.node.advance();
         var read = rig.node.read(new ReadLevel.AtLeast(40), () -> "read", Deadline.in(LONG, rig.clock));
         rig.appendFromN2(5, LogPosition.NONE, List.of(), 0);
-        rig.node.snapshotReceived(snapshot(4, 50));
+        rig.node.onSnapshotReceived(snapshot(4, 50));
         rig.node.advance();
         assertThat(swallowed.join()).isInstanceOf(ProposalOutcome.Unknown.class);
         assertThat(read.join()).isEqualTo(new ReadResult.Value<>("read", 50));
@@ -72,9 +72,9 @@ class SnapshotsTest {
     @Test
     void diskFailureDuringInstallMarksTheDiskSick() {
         rig.appendFromN2(3, LogPosition.NONE, List.of(), 0);
-        rig.forget();
-        rig.broken = true;
-        rig.node.snapshotReceived(snapshot(2, 50));
+        rig.clearRecorded();
+        rig.diskFails = true;
+        rig.node.onSnapshotReceived(snapshot(2, 50));
         rig.node.advance();
         assertThat(rig.sent).isEmpty();
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
@@ -98,13 +98,13 @@ class SnapshotsTest {
         compactedBeyondN3();
         rejectedByN3();
         assertThat(rig.snapshots).containsExactly(N3);
-        rig.node.snapshotSent(N3, false);
+        rig.node.onSnapshotSent(N3, false);
         rig.node.advance();
-        assertThat(rig.node.counters().upkeep().snapshotsSent()).isZero();
-        rig.node.snapshotSent(N3, true);
+        assertThat(rig.node.counters().maintenance().snapshotsSent()).isZero();
+        rig.node.onSnapshotSent(N3, true);
         rig.node.advance();
-        assertThat(rig.node.counters().upkeep().snapshotsAsked()).isPositive();
-        assertThat(rig.node.counters().upkeep().snapshotsSent()).isEqualTo(1);
+        assertThat(rig.node.counters().maintenance().snapshotsRequested()).isPositive();
+        assertThat(rig.node.counters().maintenance().snapshotsSent()).isEqualTo(1);
         assertThat(rig.node.view().disk().snapshotSent()).isEqualTo(21);
     }
 
@@ -112,13 +112,13 @@ class SnapshotsTest {
     void sentSnapshotIsCountedEvenWhileTheDiskIsBroken() {
         compactedBeyondN3();
         rejectedByN3();
-        rig.broken = true;
+        rig.diskFails = true;
         rig.propose("x", LONG);
         rig.node.advance();
         assertThat(rig.node.view().disk().health()).isEqualTo("sick");
-        rig.node.snapshotSent(N3, true);
+        rig.node.onSnapshotSent(N3, true);
         rig.node.advance();
-        assertThat(rig.node.counters().upkeep().snapshotsSent()).isEqualTo(1);
+        assertThat(rig.node.counters().maintenance().snapshotsSent()).isEqualTo(1);
         assertThat(rig.node.view().disk().snapshotSent()).isEqualTo(21);
     }
 
@@ -131,7 +131,7 @@ class SnapshotsTest {
                     .filter(Message.Append.class::isInstance)
                     .map(Message.Append.class::cast)
                     .toList()
-                    .forEach(append -> rig.node.received(
+                    .forEach(append -> rig.node.receive(
                             N3,
                             new Message.AppendRejected(term, append.previous().index(), LogPosition.NONE, 0)));
             rig.sent.clear();

@@ -1,8 +1,8 @@
 package dlsms.engine.node;
 
-import static dlsms.engine.node.Rig.N1;
-import static dlsms.engine.node.Rig.N2;
-import static dlsms.engine.node.Rig.N3;
+import static dlsms.engine.node.NodeHarness.N1;
+import static dlsms.engine.node.NodeHarness.N2;
+import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.engine.raft.LogEntry;
@@ -20,14 +20,14 @@ class TurnTest {
 
     @Test
     void leaderSendsEntriesBeforeWritingThemAndAppliesLast() {
-        var rig = new Rig(N1, N2, N3).elected();
+        var rig = new NodeHarness(N1, N2, N3).elected();
         rig.appendedAtN2(1);
-        rig.forget();
+        rig.clearRecorded();
 
         rig.propose("a", LONG);
         rig.node.advance();
         assertThat(rig.effects).containsExactly("send Append>n2", "append 2", "apply");
-        rig.forget();
+        rig.clearRecorded();
 
         rig.appendedAtN2(2);
         assertThat(rig.effects.getLast()).isEqualTo("apply 2");
@@ -35,7 +35,7 @@ class TurnTest {
 
     @Test
     void followerAcknowledgesOnlyAfterWriting() {
-        var rig = new Rig(N1, N2, N3);
+        var rig = new NodeHarness(N1, N2, N3);
         var entry = LogEntry.chained(0, new LogPosition(1, 1), LogEntry.Kind.NOOP, 0, new byte[0]);
         rig.appendFromN2(1, LogPosition.NONE, List.of(entry), 1);
 
@@ -44,8 +44,8 @@ class TurnTest {
 
     @Test
     void busyFollowerAppliesOncePerTick() {
-        Rig rig = followerWithDelayedEntries();
-        rig.forget();
+        NodeHarness rig = followerWithDelayedEntries();
+        rig.clearRecorded();
 
         rig.tick();
 
@@ -54,7 +54,7 @@ class TurnTest {
 
     @Test
     void followerAppliesAtOnceWhenTheLeaderHasNothingNew() {
-        Rig rig = followerWithDelayedEntries();
+        NodeHarness rig = followerWithDelayedEntries();
 
         rig.appendFromN2(1, new LogPosition(1, 3), List.of(), 3);
 
@@ -63,7 +63,7 @@ class TurnTest {
 
     @Test
     void followerAppliesAtOnceWhenAReadWaits() {
-        Rig rig = followerWithDelayedEntries();
+        NodeHarness rig = followerWithDelayedEntries();
 
         var read = rig.node.read(new ReadLevel.AtLeast(2), () -> "seen", Deadline.in(LONG, rig.clock));
         rig.appendFromN2(1, new LogPosition(1, 3), List.of(noop(4)), 3);
@@ -72,8 +72,8 @@ class TurnTest {
     }
 
     /** Returns a follower that has three entries and knows that two are committed, but has applied none. */
-    private static Rig followerWithDelayedEntries() {
-        var rig = new Rig(N1, N2, N3);
+    private static NodeHarness followerWithDelayedEntries() {
+        var rig = new NodeHarness(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(noop(1)), 0);
         rig.appendFromN2(1, new LogPosition(1, 1), List.of(noop(2)), 1);
         rig.appendFromN2(1, new LogPosition(1, 2), List.of(noop(3)), 2);
@@ -90,12 +90,12 @@ class TurnTest {
     /** Known bug 2: a candidate that requests votes before its own vote is durable may vote twice after a crash. */
     @Test
     void candidateRequestsVotesOnlyAfterItsOwnVoteIsDurable() {
-        var rig = new Rig(N1, N2, N3);
+        var rig = new NodeHarness(N1, N2, N3);
         for (int i = 0; i < 40 && rig.sent.isEmpty(); i++) {
             rig.tick();
         }
-        rig.forget();
-        rig.node.received(N2, new Message.Vote(1, true, true));
+        rig.clearRecorded();
+        rig.node.receive(N2, new Message.Vote(1, true, true));
         rig.node.advance();
 
         assertThat(rig.effects).containsExactly("append term 1", "send RequestVote>n2 RequestVote>n3", "apply");
@@ -103,18 +103,18 @@ class TurnTest {
 
     @Test
     void candidatesOwnVoteCountsOnlyInTheTurnAfterItIsDurable() {
-        var rig = new Rig(N1);
+        var rig = new NodeHarness(N1);
         while (rig.node.status().role() != RaftStatus.RoleName.CANDIDATE) {
             rig.tick();
         }
         assertThat(rig.effects).contains("append term 1");
         rig.node.advance();
-        assertThat(rig.node.leads()).isTrue();
+        assertThat(rig.node.isLeader()).isTrue();
     }
 
     @Test
     void messagesToSelfBypassTheTransport() {
-        var rig = new Rig(N1);
+        var rig = new NodeHarness(N1);
         for (int i = 0; i < 60; i++) {
             rig.tick();
         }
@@ -128,7 +128,7 @@ class TurnTest {
 
     @Test
     void countersTrackTurnsWritesAndEntries() {
-        var rig = new Rig(N1).elected();
+        var rig = new NodeHarness(N1).elected();
         rig.node.advance();
         NodeCounters before = rig.node.counters();
         rig.propose("a", LONG);

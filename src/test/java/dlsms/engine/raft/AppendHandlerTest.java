@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the receiver side of AppendEntries (§5.3 and figure 2). */
 class AppendHandlerTest {
 
-    private final Wired wired = new Wired();
+    private final TranscriptCluster wired = new TranscriptCluster();
 
     @BeforeEach
     void createFollowerWithALog() {
@@ -44,7 +44,7 @@ class AppendHandlerTest {
     void conflictingEntryAndAllLaterEntriesAreTruncated() {
         assertThat(wired.run("b receive a Append term=3 prev=1.2 entries=3.3"))
                 .contains("b writes 3.3", "b => a Appended term=3 match=3");
-        assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2,3.3");
+        assertThat(TranscriptFormat.of(wired.machine("b").disk())).isEqualTo("1.1,1.2,3.3");
     }
 
     @Test
@@ -97,7 +97,7 @@ class AppendHandlerTest {
 
         assertThatThrownBy(() -> wired.run("b receive c Append term=3 " + append))
                 .isInstanceOf(IllegalStateException.class);
-        assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2,2.3,2.4");
+        assertThat(TranscriptFormat.of(wired.machine("b").disk())).isEqualTo("1.1,1.2,2.3,2.4");
     }
 
     /** Bug 7 at a follower: it cannot know whether its own log or the leader's is damaged, so it accepts nothing. */

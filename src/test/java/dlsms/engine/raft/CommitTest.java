@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when an entry is committed (§5.3 and §5.4.2). */
 class CommitTest {
 
-    private final Wired wired = Wired.of("a", "b", "c", "d", "e");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c", "d", "e");
 
     @Test
     void entryIsCommittedOnceAMajorityHasIt() {

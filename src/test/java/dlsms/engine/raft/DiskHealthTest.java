@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DiskHealthTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     /** Covers known bug 14 from the moment the leader learns that its disk is sick. */
     @Test
@@ -140,7 +140,7 @@ class DiskHealthTest {
 
         assertThat(wired.run("b receive a Append term=2 prev=1.1 entries=2.2:x"))
                 .contains("b => a AppendRejected term=2 rejected=1 hint=1.1");
-        assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2,1.3");
+        assertThat(TranscriptFormat.of(wired.machine("b").disk())).isEqualTo("1.1,1.2,1.3");
     }
 
     @Test
@@ -149,7 +149,7 @@ class DiskHealthTest {
 
         assertThat(wired.run("b receive a Append term=2 prev=1.1 entries=2.2,2.3:x"))
                 .contains("b => a AppendRejected term=2 rejected=1 hint=2.2");
-        assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,2.2");
+        assertThat(TranscriptFormat.of(wired.machine("b").disk())).isEqualTo("1.1,2.2");
     }
 
     @Test

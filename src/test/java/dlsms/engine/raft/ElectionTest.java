@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests leader election (§5.2 and §5.4.1). */
 class ElectionTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     @Test
     void followerThatHearsFromALeaderNeverCampaigns() {

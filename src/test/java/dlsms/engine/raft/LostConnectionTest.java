@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class LostConnectionTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     @Test
     void followerCampaignsEarlyAfterLosingTheLeadersConnection() {
@@ -41,7 +41,7 @@ class LostConnectionTest {
     private int ticksUntilCampaign(String self, String lost) {
         var raft = new Raft(wired.machine(self).settings(), RecoveredState.EMPTY, new Random(1));
         var leader = new NodeId(lost);
-        raft.step(List.of(new Input.Received(leader, Text.message("Append term=1 prev=0.0"))));
+        raft.step(List.of(new Input.Received(leader, TranscriptFormat.message("Append term=1 prev=0.0"))));
         raft.step(List.of(new Input.PeerLost(leader)));
         int ticks = 0;
         while (raft.status().role() == RaftStatus.RoleName.FOLLOWER) {

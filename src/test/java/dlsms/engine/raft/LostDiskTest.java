@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class LostDiskTest {
 
     private static final String OF = " of a/1,b/2,c/3 ";
-    private final Wired wired = new Wired();
+    private final TranscriptCluster wired = new TranscriptCluster();
     private int questions;
 
     @BeforeEach

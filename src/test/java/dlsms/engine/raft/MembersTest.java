@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 class MembersTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     private void addUpToDateLearner() {
         wired.run("elect a", "a add d", "node d of a,b,c", "settle 4");
@@ -85,7 +85,8 @@ class MembersTest {
         assertThat(changed(new MemberChange.Move(new NodeId("n2"), "")))
                 .isEqualTo(new ProposalResult.Refused(1, "no address: "));
         var member = new Member(new NodeId("n2"), "n2:1", Member.Role.RETURNING, 7);
-        assertThat(member.at("other:1")).isEqualTo(new Member(new NodeId("n2"), "other:1", Member.Role.RETURNING, 7));
+        assertThat(member.withAddress("other:1"))
+                .isEqualTo(new Member(new NodeId("n2"), "other:1", Member.Role.RETURNING, 7));
     }
 
     private static ProposalResult added(String address) {
@@ -97,7 +98,7 @@ class MembersTest {
         var learner = new Member(new NodeId("n2"), "n2:1", Member.Role.LEARNER, 0);
         var founders = new Membership(List.of(new Member(self, "n1:1", Member.Role.VOTER, 0), learner));
         var settings = new RaftSettings(self, 0, founders, 10, 2, RaftSettings.Limits.DEFAULT);
-        var machine = new Machine(settings, RecoveredState.EMPTY, posted -> {}, Machine.NO_CHANCE);
+        var machine = new TestRaftNode(settings, RecoveredState.EMPTY, posted -> {}, TestRaftNode.ZERO_RANDOM);
         machine.turn(List.of(new Input.Tick()));
         var change = new Input.ChangeMembers(1, wanted);
         return machine.raft().step(List.of(change)).proposalResults().getFirst();
@@ -140,7 +141,7 @@ class MembersTest {
     void learnerAtTheLagLimitIsPromoted() {
         addUpToDateLearner();
         wired.run("cut a d");
-        propose((int) MemberChanges.LAG_ENTRIES_MAX);
+        propose((int) MemberChangeHandler.LAG_ENTRIES_MAX);
         assertThat(wired.run("a promote d")).contains("a proposal 1002 appended at 1.1003");
     }
 
@@ -148,7 +149,7 @@ class MembersTest {
     void learnerJustOverTheLagLimitIsNotPromoted() {
         addUpToDateLearner();
         wired.run("cut a d");
-        propose((int) MemberChanges.LAG_ENTRIES_MAX + 1);
+        propose((int) MemberChangeHandler.LAG_ENTRIES_MAX + 1);
         assertThat(wired.run("a promote d").toString()).contains("it lacks 1001 entries");
     }
 
@@ -354,7 +355,7 @@ class MembersTest {
         assertThatThrownBy(() -> new RaftLog(Membership.NONE, restored))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("members change at 7, but the log ends at 0");
-        assertThatThrownBy(() -> new Memberships(Membership.NONE, List.of(late.getFirst(), late.getFirst())))
+        assertThatThrownBy(() -> new MembershipHistory(Membership.NONE, List.of(late.getFirst(), late.getFirst())))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

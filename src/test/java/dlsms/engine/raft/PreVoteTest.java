@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests PreVote (T§9.6): a node first asks whether it could win, and asking changes no state. */
 class PreVoteTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     @Test
     void partitionedNodeDoesNotIncreaseItsTerm() {

@@ -12,8 +12,8 @@ class QuorumTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4"})
     void majorityIsMoreThanHalf(int members, int majority) {
-        assertThat(Quorum.reached(majority, members)).isTrue();
-        assertThat(Quorum.reached(majority - 1, members)).isFalse();
+        assertThat(Quorum.isMajority(majority, members)).isTrue();
+        assertThat(Quorum.isMajority(majority - 1, members)).isFalse();
     }
 
     @ParameterizedTest
@@ -22,6 +22,6 @@ class QuorumTest {
         long[] values =
                 Arrays.stream(indexes.split(" ")).mapToLong(Long::parseLong).toArray();
 
-        assertThat(Quorum.agreedIndex(values)).isEqualTo(agreed);
+        assertThat(Quorum.majorityIndex(values)).isEqualTo(agreed);
     }
 }

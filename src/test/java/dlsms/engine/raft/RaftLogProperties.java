@@ -61,7 +61,7 @@ class RaftLogProperties {
             if (list.size() > committed) {
                 int from = committed + 1 + random.nextInt(list.size() - committed);
                 list.subList(from - 1, list.size()).clear();
-                log.cutFrom(from);
+                log.truncateFrom(from);
                 written = Math.min(written, from - 1);
                 term++;
                 append();
@@ -74,18 +74,18 @@ class RaftLogProperties {
         }
 
         private void takeAll() {
-            assertThat(log.takeChanged()).isEqualTo(list.subList(written, list.size()));
+            assertThat(log.takeUnwritten()).isEqualTo(list.subList(written, list.size()));
             written = list.size();
             assertThat(log.takeCommitted()).isEqualTo(list.subList(applied, committed));
             applied = committed;
-            log.forget(SUFFIX_BYTES, SUFFIX_ENTRIES);
+            log.evict(SUFFIX_BYTES, SUFFIX_ENTRIES);
         }
 
         private void restart() {
             takeAll();
             List<LogEntry> suffix = List.copyOf(list.subList(Math.max(0, applied - 1), list.size()));
             log = new RaftLog(
-                    Membership.NONE, new RecoveredState(HardState.INITIAL, Machine.terms(list), suffix, applied));
+                    Membership.NONE, new RecoveredState(HardState.INITIAL, TestRaftNode.terms(list), suffix, applied));
         }
 
         void compare() {
@@ -114,7 +114,7 @@ class RaftLogProperties {
                 assertThat(log.contains(new LogPosition(termHere + 1, index))).isFalse();
             }
             assertThat(log.contains(new LogPosition(termHere, index))).isEqualTo(index <= list.size());
-            if (log.holds(index)) {
+            if (log.isInMemory(index)) {
                 assertThat(log.chainAt(index)).isEqualTo(list.get(index - 1).chain());
                 compareSlice(index);
             } else {
@@ -151,7 +151,7 @@ class RaftLogProperties {
 
         private long keptBytes() {
             return list.stream()
-                    .filter(entry -> log.holds(entry.index()))
+                    .filter(entry -> log.isInMemory(entry.index()))
                     .mapToLong(LogEntry::size)
                     .sum();
         }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests linearizable reads that append no log entry (T§6.4, §8). */
 class ReadIndexTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     @Test
     void readIsAnsweredOnceAMajorityConfirmsLeadership() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Tests log replication at the leader (§5.3), with flow control and pipelining (T§10.2.1). */
 class ReplicationTest {
 
-    private final Wired wired = new Wired();
+    private final TranscriptCluster wired = new TranscriptCluster();
 
     private void leader(String limits) {
         wired.run("limits " + limits, "nodes a b c", "elect a", "cut a c");
@@ -195,7 +195,7 @@ class ReplicationTest {
 
         assertThat(wired.machine("b").disk()).isEqualTo(wired.machine("a").disk());
 
-        var again = new Wired();
+        var again = new TranscriptCluster();
         again.run("node a of a,b term=9 log=1,1,1,2,2,5,5,8,8,9");
         again.run("node b of a,b term=7 log=1,1,1,3,3,4,4,6,6,7,7,7", "a tick 10");
         List<String> lines = again.run("settle");

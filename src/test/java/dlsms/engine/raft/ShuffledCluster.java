@@ -16,81 +16,82 @@ import java.util.TreeMap;
  */
 final class ShuffledCluster {
 
-    private record Streaming(NodeId from, Machine to, Machine.Snapshot snapshot) {}
+    private record SnapshotTransfer(NodeId from, TestRaftNode to, TestRaftNode.Snapshot snapshot) {}
 
     private final Random random;
-    private final boolean lives; // enables member changes, lost and full disks, compaction and broken connections
-    private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
-    private final List<Machine.Posted> network = new ArrayList<>();
-    private final List<Streaming> snapshots = new ArrayList<>();
+    private final boolean
+            hasLifecycleEvents; // enables member changes, lost and full disks, compaction and broken connections
+    private final SortedMap<NodeId, TestRaftNode> machines = new TreeMap<>();
+    private final List<TestRaftNode.InFlightMessage> network = new ArrayList<>();
+    private final List<SnapshotTransfer> snapshots = new ArrayList<>();
     private final SortedMap<Long, NodeId> leaderOfTerm = new TreeMap<>();
     private final SortedMap<Long, LogEntry> committed = new TreeMap<>();
-    private final SortedMap<Long, Long> floorOfRead = new TreeMap<>();
+    private final SortedMap<Long, Long> minIndexByRead = new TreeMap<>();
     private final Membership founders;
     private long ticket;
     private long lastDisk;
 
     ShuffledCluster(Random random, int members, boolean lives) {
         this.random = random;
-        this.lives = lives;
+        this.hasLifecycleEvents = lives;
         List<Member> all = new ArrayList<>();
         for (int i = 1; i <= members; i++) {
             all.add(new Member(new NodeId("n" + i), "", Member.Role.VOTER, lives ? ++lastDisk : 0));
         }
         founders = new Membership(all);
-        all.forEach(member -> make(member.id(), member.disk()));
+        all.forEach(member -> createNode(member.id(), member.disk()));
     }
 
-    private void make(NodeId id, long disk) {
+    private void createNode(NodeId id, long disk) {
         var limits = new RaftSettings.Limits(200, 3, 400, 2_000, 300);
         var settings = new RaftSettings(id, disk, founders, 10, 2, limits);
-        machines.put(id, new Machine(settings, RecoveredState.EMPTY, network::add, random));
+        machines.put(id, new TestRaftNode(settings, RecoveredState.EMPTY, network::add, random));
     }
 
-    Machine machine(NodeId id) {
+    TestRaftNode machine(NodeId id) {
         return Optional.ofNullable(machines.get(id)).orElseThrow();
     }
 
     void runRandomEvent() {
         int dice = random.nextInt(100);
-        var machine = any();
+        var machine = randomNode();
         if (dice < 20) {
             turn(machine, new Input.Tick());
         } else if (dice < 30) {
             turn(machine, propose("x".repeat(random.nextInt(60)) + ticket), propose("y" + ticket));
         } else if (dice < 33) {
-            floorOfRead.put(++ticket, committed.isEmpty() ? 0 : committed.lastKey());
+            minIndexByRead.put(++ticket, committed.isEmpty() ? 0 : committed.lastKey());
             turn(machine, new Input.Read(ticket));
         } else if (dice < 34) {
-            turn(machine, new Input.Transfer(any().id()));
+            turn(machine, new Input.Transfer(randomNode().id()));
         } else if (dice < 35) {
             crash(machine);
-        } else if (dice < 40 && lives) {
+        } else if (dice < 40 && hasLifecycleEvents) {
             runRandomLifecycleEvent(machine);
         } else if (!network.isEmpty()) {
             deliverSome(dice);
         }
     }
 
-    private Machine any() {
+    private TestRaftNode randomNode() {
         return List.copyOf(machines.values()).get(random.nextInt(machines.size()));
     }
 
-    private void runRandomLifecycleEvent(Machine machine) {
+    private void runRandomLifecycleEvent(TestRaftNode machine) {
         switch (random.nextInt(10)) {
             case 0, 1, 2 -> changeMembers();
             case 3 -> loseDisk(machine);
             case 4, 5 -> compact(machine);
-            case 6 -> turn(machine, new Input.PeerLost(any().id()));
-            case 7 -> turn(machine, new Input.DiskHealthIs(DiskHealth.values()[random.nextInt(3)]));
-            default -> turn(machine, new Input.DiskHealthIs(DiskHealth.GOOD));
+            case 6 -> turn(machine, new Input.PeerLost(randomNode().id()));
+            case 7 -> turn(machine, new Input.DiskHealthChanged(DiskHealth.values()[random.nextInt(3)]));
+            default -> turn(machine, new Input.DiskHealthChanged(DiskHealth.GOOD));
         }
         if (!snapshots.isEmpty() && random.nextInt(3) == 0) {
             endSnapshot(random.nextInt(3) > 0);
         }
     }
 
-    private void compact(Machine machine) {
+    private void compact(TestRaftNode machine) {
         List<String> lines = machine.compact(machine.status().commitIndex() - random.nextInt(4));
         if (!lines.isEmpty()) {
             checkTurn(machine, lines);
@@ -106,33 +107,33 @@ final class ShuffledCluster {
             default -> new MemberChange.Promote(id);
         };
         if (change instanceof MemberChange.Add && !machines.containsKey(id)) {
-            make(id, ++lastDisk);
+            createNode(id, ++lastDisk);
         }
         List.copyOf(machines.values()).forEach(it -> turn(it, new Input.ChangeMembers(++ticket, change)));
     }
 
     // Replaces a node's disk, unless an earlier loss is still unresolved. Two lost disks could be a majority and lose
     // data.
-    private void loseDisk(Machine machine) {
+    private void loseDisk(TestRaftNode machine) {
         if (canSpare(machine.id())) {
-            make(machine.id(), ++lastDisk);
+            createNode(machine.id(), ++lastDisk);
         }
     }
 
     // Returns whether the cluster can spare the node. In every node's membership, all voters must have their disks and
     // the others must form a majority, even if this node is about to be promoted.
     private boolean canSpare(NodeId id) {
-        for (Machine each : machines.values()) {
+        for (TestRaftNode each : machines.values()) {
             Membership members = each.status().membership().membership();
             int others = 0;
             for (NodeId voter : members.voters()) {
-                if (!members.countsFrom(voter, machine(voter).settings().disk())) {
+                if (!members.isVoterOnDisk(voter, machine(voter).settings().disk())) {
                     return false;
                 }
                 others += voter.equals(id) ? 0 : 1;
             }
             boolean mayBeMadeVoter = members.contains(id) && !members.isVoter(id);
-            if (!Quorum.reached(others, members.voters().size() + (mayBeMadeVoter ? 1 : 0))) {
+            if (!Quorum.isMajority(others, members.voters().size() + (mayBeMadeVoter ? 1 : 0))) {
                 return false;
             }
         }
@@ -152,7 +153,7 @@ final class ShuffledCluster {
         return new Input.Propose(++ticket, ticket, command.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void crash(Machine machine) {
+    private void crash(TestRaftNode machine) {
         if (random.nextBoolean()) {
             machine.turnThatCrashes(List.of(propose("lost" + ticket), new Input.Tick()));
         } else {
@@ -186,16 +187,16 @@ final class ShuffledCluster {
         }
     }
 
-    private void turn(Machine machine, Input... inputs) {
+    private void turn(TestRaftNode machine, Input... inputs) {
         checkTurn(machine, machine.turn(List.of(inputs)));
     }
 
-    private void checkTurn(Machine machine, List<String> lines) {
+    private void checkTurn(TestRaftNode machine, List<String> lines) {
         for (String line : List.copyOf(lines)) {
             checkRead(line);
             if (line.contains(" sends a snapshot to ")) {
                 var to = machine(new NodeId(line.substring(line.lastIndexOf(' ') + 1)));
-                snapshots.add(new Streaming(machine.id(), to, machine.snapshot()));
+                snapshots.add(new SnapshotTransfer(machine.id(), to, machine.snapshot()));
             }
         }
         network.removeIf(posted -> !machines.containsKey(posted.to()));
@@ -209,11 +210,11 @@ final class ShuffledCluster {
         if (words[1].equals("read") && words[3].equals("at")) {
             assertThat(Long.parseLong(words[4]))
                     .as("a read reflects all that was committed before it was asked for")
-                    .isGreaterThanOrEqualTo(floorOfRead.get(Long.parseLong(words[2])));
+                    .isGreaterThanOrEqualTo(minIndexByRead.get(Long.parseLong(words[2])));
         }
     }
 
-    private void checkLeader(Machine machine) {
+    private void checkLeader(TestRaftNode machine) {
         RaftStatus status = machine.status();
         if (status.role() != RaftStatus.RoleName.LEADER) {
             return;
@@ -239,7 +240,7 @@ final class ShuffledCluster {
                 .hasSizeLessThanOrEqualTo(1);
     }
 
-    private void checkCommitted(Machine machine) {
+    private void checkCommitted(TestRaftNode machine) {
         for (LogEntry entry : machine.appliedInTurn()) {
             var other = committed.putIfAbsent(entry.index(), entry);
             assertThat(other == null || other.equals(entry))
@@ -253,8 +254,8 @@ final class ShuffledCluster {
     }
 
     /** Stops injecting faults, waits for a leader and commits one last command. */
-    void calm() {
-        machines.values().forEach(it -> turn(it, new Input.DiskHealthIs(DiskHealth.GOOD)));
+    void stabilize() {
+        machines.values().forEach(it -> turn(it, new Input.DiskHealthChanged(DiskHealth.GOOD)));
         for (int round = 0; round < 500; round++) {
             machines.values().forEach(it -> turn(it, new Input.Tick()));
             if (round == 300) {
@@ -272,7 +273,7 @@ final class ShuffledCluster {
     }
 
     /** Returns the leader of the highest term. */
-    Machine leader() {
+    TestRaftNode leader() {
         var leader = machine(leaderOfTerm.get(leaderOfTerm.lastKey()));
         assertThat(leader.status().role()).isEqualTo(RaftStatus.RoleName.LEADER);
         return leader;

@@ -31,13 +31,13 @@ class ShuffledClusterProperties {
         for (int event = 0; event < 1_500; event++) {
             cluster.runRandomEvent();
         }
-        cluster.calm();
-        Machine leader = cluster.leader();
+        cluster.stabilize();
+        TestRaftNode leader = cluster.leader();
         Membership members = leader.status().membership().membership();
         assertThat(members.members()).noneMatch(member -> member.role() == Member.Role.RETURNING);
         SortedSet<LogPosition> ends = new TreeSet<>();
         for (Member member : members.members()) {
-            Machine machine = cluster.machine(member.id());
+            TestRaftNode machine = cluster.machine(member.id());
             ends.add(machine.status().last());
             assertThat(machine.status().lastChain()).isEqualTo(leader.status().lastChain());
             assertThat(machine.appliedCommands()).contains("the last one");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Tests log compaction and snapshots (§7). {@code snapshot.txt} has a complete scenario. */
 class SnapshotTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     /** Makes a the leader, with entries 1 to 4 applied and 1 to 3 compacted, and gives c an empty log. */
     private void cIsBehindTheBase() {
@@ -141,15 +141,15 @@ class SnapshotTest {
         wired.run("limits suffix=0", "nodes a b c", "elect a", "cut a c", "a propose x", "a propose y", "settle 4");
         var raft = wired.machine("a").raft();
         var base = wired.machine("a").snapshot().meta().base();
-        var rejected = Text.message("AppendRejected term=1 rejected=3 hint=1.1");
+        var rejected = TranscriptFormat.message("AppendRejected term=1 rejected=3 hint=1.1");
         raft.step(List.of(new Input.Received(new NodeId("c"), rejected)));
-        var heard = Text.message("Appended term=1 match=1");
+        var heard = TranscriptFormat.message("Appended term=1 match=1");
         assertThat(raft.step(List.of(new Input.Received(new NodeId("c"), heard)))
-                        .wanted())
+                        .logRead())
                 .contains(new LogReadRequest(2, 1 << 20));
 
-        assertThat(raft.step(List.of(new Input.Loaded(List.of()), new Input.Compacted(base)))
-                        .snapshots())
+        assertThat(raft.step(List.of(new Input.EntriesLoaded(List.of()), new Input.Compacted(base)))
+                        .snapshotTargets())
                 .containsExactly(new NodeId("c"));
     }
 
@@ -249,7 +249,7 @@ class SnapshotTest {
         var base = new LogBase(new LogPosition(4, 9), 77);
         var restored = new RecoveredState(HardState.INITIAL, base, List.of(), List.of(), List.of(), 9);
 
-        var raft = new Raft(wired.machine("a").settings(), restored, Machine.NO_CHANCE);
+        var raft = new Raft(wired.machine("a").settings(), restored, TestRaftNode.ZERO_RANDOM);
 
         assertThat(raft.status().term()).isEqualTo(4);
         assertThat(raft.status().base()).isEqualTo(base);

@@ -19,12 +19,12 @@ class SuffixTest {
         }
         log.commitTo(log.lastIndex());
         log.takeCommitted();
-        log.forget(BYTES_MAX, ENTRIES_MAX);
+        log.evict(BYTES_MAX, ENTRIES_MAX);
     }
 
     private long oldestHeld() {
         long index = 1;
-        while (!log.holds(index)) {
+        while (!log.isInMemory(index)) {
             index++;
         }
         return index;
@@ -49,7 +49,7 @@ class SuffixTest {
         for (int i = 0; i < 20; i++) {
             log.append(new LogEntry(new LogPosition(1, i + 1), LogEntry.Kind.COMMAND, 0, new byte[400], 0));
         }
-        log.forget(BYTES_MAX, ENTRIES_MAX);
+        log.evict(BYTES_MAX, ENTRIES_MAX);
         assertThat(oldestHeld()).isEqualTo(1);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that terms act as a logical clock that never goes back (§5.1 and figure 2). */
 class TermsTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     @Test
     void nodeStartsAsAFollower() {

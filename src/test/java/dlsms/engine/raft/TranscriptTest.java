@@ -12,9 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replays the transcripts in {@code src/test/resources/raft}. Each has commands for {@link Wired}, followed by their
- * indented expected output. {@code -Dtranscripts.write=true} regenerates the output; review the diff before committing
- * it.
+ * Replays the transcripts in {@code src/test/resources/raft}. Each has commands for {@link TranscriptCluster}, followed
+ * by their indented expected output. {@code -Dtranscripts.write=true} regenerates the output; review the diff before
+ * committing it.
  */
 class TranscriptTest {
 
@@ -38,7 +38,7 @@ class TranscriptTest {
     }
 
     private static List<String> play(List<String> expected) {
-        var wired = new Wired();
+        var wired = new TranscriptCluster();
         List<String> actual = new ArrayList<>();
         for (String line : expected) {
             if (line.startsWith("  ")) {

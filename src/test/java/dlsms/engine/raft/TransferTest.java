@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests leadership transfer (T§3.10). {@code handover.txt} has a complete scenario. */
 class TransferTest {
 
-    private final Wired wired = Wired.of("a", "b", "c");
+    private final TranscriptCluster wired = TranscriptCluster.of("a", "b", "c");
 
     @Test
     void upToDateTargetCampaignsImmediately() {

@@ -53,9 +53,9 @@ class ClockAgreementTest {
 
     @Test
     void measurementErrorWidensTheTolerance() {
-        var own = new Reading(0, 0, 0);
-        var vague = new Reading(0, 90 * SECOND, 40 * SECOND);
-        var exact = new Reading(0, 90 * SECOND, 0);
+        var own = new ClockReading(0, 0, 0);
+        var vague = new ClockReading(0, 90 * SECOND, 40 * SECOND);
+        var exact = new ClockReading(0, 90 * SECOND, 0);
         assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(vague), 0, 2), APART_MAX))
                 .isPresent();
         assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(exact), 0, 2), APART_MAX))
@@ -79,12 +79,13 @@ class ClockAgreementTest {
     }
 
     private static Optional<Long> agreedBesideSilent(int silent, int voters, long... seconds) {
-        return ClockAgreement.of(clocks(silent, voters, seconds), APART_MAX).map(found -> found.aheadMicros() / SECOND);
+        return ClockAgreement.of(clocks(silent, voters, seconds), APART_MAX)
+                .map(found -> found.offsetMicros() / SECOND);
     }
 
     private static ClockAgreement.Clocks clocks(int silent, int voters, long... seconds) {
-        List<Reading> readings = LongStream.of(seconds)
-                .mapToObj(each -> new Reading(0, each * SECOND, 1_000))
+        List<ClockReading> readings = LongStream.of(seconds)
+                .mapToObj(each -> new ClockReading(0, each * SECOND, 1_000))
                 .toList();
         return new ClockAgreement.Clocks(
                 Optional.of(readings.getFirst()), readings.subList(1, readings.size()), silent, voters);

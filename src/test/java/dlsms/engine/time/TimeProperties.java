@@ -30,22 +30,23 @@ class TimeProperties {
             @ForAll long seed) {
         var dice = new Random(seed);
         int wrongCount = dice.nextInt((voters + 1) / 2);
-        var clocks = new ArrayList<Reading>();
+        var clocks = new ArrayList<ClockReading>();
         for (int i = 0; i < voters; i++) {
             long ahead = i < wrongCount ? wrong.get(i) : dice.nextLong(SECOND);
-            clocks.add(new Reading(0, ahead, dice.nextLong(10_000)));
+            clocks.add(new ClockReading(0, ahead, dice.nextLong(10_000)));
         }
         Collections.shuffle(clocks, dice);
-        List<Reading> heard = clocks.subList(0, 1 + dice.nextInt(voters));
+        List<ClockReading> heard = clocks.subList(0, 1 + dice.nextInt(voters));
         var asked = new ClockAgreement.Clocks(Optional.of(heard.getFirst()), heard.subList(1, heard.size()), 0, voters);
 
         Optional<ClockAgreement> agreed = ClockAgreement.of(asked, APART_MAX);
 
         // A wrong clock that is close enough to agree with the correct ones may shift the time by up to APART_MAX.
-        agreed.ifPresent(found -> assertThat(found.aheadMicros()).isBetween(-APART_MAX, SECOND + APART_MAX));
+        agreed.ifPresent(found -> assertThat(found.offsetMicros()).isBetween(-APART_MAX, SECOND + APART_MAX));
         if (heard.size() == voters) {
             assertThat(agreed)
-                    .hasValueSatisfying(found -> assertThat(found.aheadMicros()).isBetween(0L, SECOND));
+                    .hasValueSatisfying(
+                            found -> assertThat(found.offsetMicros()).isBetween(0L, SECOND));
         }
     }
 
@@ -53,17 +54,18 @@ class TimeProperties {
     @Property
     void allNodesComputeTheSameAgreedTime(
             @ForAll @Size(min = 1, max = 9) List<@LongRange(min = -100, max = 100) Long> seconds) {
-        List<Reading> all =
-                seconds.stream().map(each -> new Reading(0, each * SECOND, 0)).toList();
+        List<ClockReading> all = seconds.stream()
+                .map(each -> new ClockReading(0, each * SECOND, 0))
+                .toList();
         var answers = new ArrayList<Optional<ClockAgreement>>();
         for (int self = 0; self < all.size(); self++) {
             var others = new ArrayList<>(all);
-            Reading own = others.remove(self);
+            ClockReading own = others.remove(self);
             answers.add(
                     ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), others, 0, all.size()), APART_MAX));
         }
-        assertThat(answers.stream().map(each -> each.map(ClockAgreement::aheadMicros)))
-                .containsOnly(answers.getFirst().map(ClockAgreement::aheadMicros));
+        assertThat(answers.stream().map(each -> each.map(ClockAgreement::offsetMicros)))
+                .containsOnly(answers.getFirst().map(ClockAgreement::offsetMicros));
     }
 
     /** As long as each correction is too small to cause a jump, the time keeps advancing. */
@@ -74,11 +76,11 @@ class TimeProperties {
             @ForAll @LongRange(min = 0, max = 5 * SECOND) long between) {
         ClockSlew slew = ClockSlew.at(agreed.getFirst(), 0);
         long now = 0;
-        long last = slew.aheadMicros(0);
+        long last = slew.offsetMicros(0);
         for (long next : agreed) {
             for (int part = 0; part < 4; part++) {
                 now += between / 4;
-                long time = now + slew.aheadMicros(now);
+                long time = now + slew.offsetMicros(now);
                 assertThat(time).isGreaterThanOrEqualTo(last);
                 assertThat(time - last).isLessThanOrEqualTo(between / 4 + between / 80 + 2);
                 last = time;
@@ -90,6 +92,6 @@ class TimeProperties {
     @Property
     void slewedTimeConvergesToTheAgreedTime(@ForAll @LongRange(min = -400 * DAY, max = 400 * DAY) long agreed) {
         ClockSlew slew = ClockSlew.at(0, 0).toward(agreed, SECOND, APART_MAX);
-        assertThat(slew.aheadMicros(SECOND + 20 * APART_MAX)).isEqualTo(agreed);
+        assertThat(slew.offsetMicros(SECOND + 20 * APART_MAX)).isEqualTo(agreed);
     }
 }

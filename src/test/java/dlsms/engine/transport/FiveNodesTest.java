@@ -34,18 +34,18 @@ class FiveNodesTest {
         cluster.leader();
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
         for (int i = 0; i < 200; i++) {
-            for (Member member : cluster.members) {
+            for (LoopbackNode member : cluster.members) {
                 answers.add(member.propose(member.id + "-" + i));
             }
         }
         assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isInstanceOf(AppliedProposal.class));
-        cluster.awaitSame(1_000);
+        cluster.awaitApplied(1_000);
         assertThat(cluster.leader().machine.commands()).doesNotHaveDuplicates();
     }
 
     @Test
     void followerReadsWhatAnotherNodeHasJustWritten() {
-        Member leader = cluster.leader();
+        LoopbackNode leader = cluster.leader();
         for (int i = 0; i < 20; i++) {
             String command = "a" + i;
             leader.propose(command).join();
@@ -55,24 +55,24 @@ class FiveNodesTest {
 
     @Test
     void clusterSurvivesAKilledLeaderWhichLaterCatchesUp() {
-        Member old = cluster.leader();
+        LoopbackNode old = cluster.leader();
         old.propose("before").join();
         cluster.kill(old);
-        Member next = cluster.leader();
+        LoopbackNode next = cluster.leader();
         assertThat(next.propose("without it").join()).isInstanceOf(AppliedProposal.class);
         cluster.start(old);
 
-        cluster.awaitSame(2);
+        cluster.awaitApplied(2);
     }
 
     @Test
     void proposalWaitsForTheNextLeaderIfTheClusterIsLeaderless() {
-        List<Member> killed = new ArrayList<>();
+        List<LoopbackNode> killed = new ArrayList<>();
         while (killed.size() < 3) {
             killed.add(cluster.follower());
             cluster.kill(killed.getLast());
         }
-        Member survivor = cluster.anyRunning();
+        LoopbackNode survivor = cluster.anyRunning();
         await().until(() -> survivor.node.leader().isEmpty());
         var answer = survivor.propose("patient");
         killed.forEach(cluster::start);
@@ -82,16 +82,16 @@ class FiveNodesTest {
 
     @Test
     void noProposalIsRefusedDuringALeadershipTransfer() {
-        Member old = cluster.leader();
-        Member target = cluster.follower();
+        LoopbackNode old = cluster.leader();
+        LoopbackNode target = cluster.follower();
         assertThat(old.node.transferTo("n9")).isFalse();
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
         // Raft aborts a transfer that takes too long, so retry it as an operator would.
-        await().atMost(Member.PATIENCE).until(() -> {
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> {
             old.node.transferTo(target.id.value());
             answers.add(old.propose("at the old one " + answers.size()));
             answers.add(target.propose("at the new one " + answers.size()));
-            return target.node.leads();
+            return target.node.isLeader();
         });
 
         assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isInstanceOf(AppliedProposal.class));
@@ -103,7 +103,7 @@ class FiveNodesTest {
     void largestCommandIsAppliedAndAnOversizedCommandIsRefused() {
         var large = new byte[3_000_000];
         Arrays.fill(large, (byte) 'x');
-        Member follower = cluster.follower();
+        LoopbackNode follower = cluster.follower();
         assertThat(follower.propose(large).join()).isInstanceOf(AppliedProposal.class);
         var largest = new byte[NodeSettings.Limits.DEFAULT.commandBytesMax()];
         assertThat(follower.propose(largest).join()).isInstanceOf(AppliedProposal.class);
@@ -111,12 +111,12 @@ class FiveNodesTest {
         assertThat(follower.propose(tooLarge).join()).isEqualTo(new ProposalOutcome.Busy("commandBytesMax"));
 
         assertThat(follower.propose("after it").join()).isInstanceOf(AppliedProposal.class);
-        cluster.awaitSame(3);
+        cluster.awaitApplied(3);
     }
 
     @Test
     void proposalsTooLargeForOneMessageAreAllApplied() {
-        Member follower = cluster.follower();
+        LoopbackNode follower = cluster.follower();
         List<CompletableFuture<ProposalOutcome>> answers = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             var command = new byte[200_000];

@@ -49,7 +49,7 @@ class ForwardLinkTest {
     void start() throws IOException {
         server = new PeerServer(members.get(N2), leader.bindService(), io, settings.limits());
         server.start();
-        links.start(PeerEvents.UNHEARD);
+        links.start(PeerEvents.NONE);
         await().until(() -> links.isConnected(N2));
     }
 

@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 /** Several nodes in this JVM that talk over loopback. */
 final class LoopbackCluster implements AutoCloseable {
 
-    final List<Member> members = new ArrayList<>();
-    private final List<Member> running = new ArrayList<>();
+    final List<LoopbackNode> members = new ArrayList<>();
+    private final List<LoopbackNode> running = new ArrayList<>();
 
     private LoopbackCluster(int size, UnaryOperator<SortedMap<NodeId, InetSocketAddress>> between) {
         SortedMap<NodeId, InetSocketAddress> listen = new TreeMap<>();
@@ -25,7 +25,7 @@ final class LoopbackCluster implements AutoCloseable {
             listen.put(new NodeId("n" + number), FreePorts.address());
         }
         SortedMap<NodeId, InetSocketAddress> found = between.apply(Collections.unmodifiableSortedMap(listen));
-        listen.forEach((id, address) -> members.add(new Member(id, address, found)));
+        listen.forEach((id, address) -> members.add(new LoopbackNode(id, address, found)));
     }
 
     static LoopbackCluster of(int size) {
@@ -46,35 +46,35 @@ final class LoopbackCluster implements AutoCloseable {
         return this;
     }
 
-    void start(Member member) {
+    void start(LoopbackNode member) {
         member.start();
         running.add(member);
     }
 
-    void kill(Member member) {
+    void kill(LoopbackNode member) {
         running.remove(member);
         member.close();
     }
 
     /** Waits until all running nodes agree on a leader, and returns it. */
-    Member leader() {
-        return await().atMost(Member.PATIENCE)
+    LoopbackNode leader() {
+        return await().atMost(LoopbackNode.TIMEOUT)
                 .until(this::agreedLeader, Optional::isPresent)
                 .orElseThrow();
     }
 
-    Member follower() {
-        Member leader = leader();
+    LoopbackNode follower() {
+        LoopbackNode leader = leader();
         return running.stream().filter(member -> member != leader).findFirst().orElseThrow();
     }
 
-    Member anyRunning() {
+    LoopbackNode anyRunning() {
         return running.getFirst();
     }
 
     /** Waits until all running nodes have applied the same commands, {@code commands} in total. */
-    void awaitSame(int commands) {
-        await().atMost(Member.PATIENCE)
+    void awaitApplied(int commands) {
+        await().atMost(LoopbackNode.TIMEOUT)
                 .until(() -> running.stream()
                         .allMatch(member -> member.machine.commands().size() == commands
                                 && member.machine
@@ -82,18 +82,18 @@ final class LoopbackCluster implements AutoCloseable {
                                         .equals(running.getFirst().machine.commands())));
     }
 
-    private Optional<Member> agreedLeader() {
+    private Optional<LoopbackNode> agreedLeader() {
         List<String> leaders = running.stream()
                 .map(member -> member.node.leader().orElse("none"))
                 .distinct()
                 .toList();
         return running.stream()
-                .filter(member -> leaders.equals(List.of(member.id.value())) && member.node.leads())
+                .filter(member -> leaders.equals(List.of(member.id.value())) && member.node.isLeader())
                 .findFirst();
     }
 
     @Override
     public void close() {
-        running.forEach(Member::close);
+        running.forEach(LoopbackNode::close);
     }
 }

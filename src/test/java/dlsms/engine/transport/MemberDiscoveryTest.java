@@ -103,7 +103,7 @@ class MemberDiscoveryTest {
         found(5, 205, addresses);
 
         assertThat(known(5).membership()).isEqualTo(founders);
-        assertThat(founders.countsFrom(id(5), 205)).isFalse();
+        assertThat(founders.isVoterOnDisk(id(5), 205)).isFalse();
     }
 
     /** {@code bin/dlsms rebuild} runs such a survey. If the rebuild is refused, the node restarts with its old disk. */
@@ -143,7 +143,7 @@ class MemberDiscoveryTest {
         found(1, 101, addresses);
         long before = Clock.system().wallMicros();
         try (var links = new PeerLinks(new TransportSettings(id(2), addresses, Optional::empty, LIMITS), io)) {
-            links.start(PeerEvents.UNHEARD);
+            links.start(PeerEvents.NONE);
             var told = await().ignoreExceptions()
                     .until(() -> links.readClock(id(1)).get(1, TimeUnit.SECONDS), clock -> true);
             assertThat(told.map(Peers.ClockReport::agrees)).contains(false);
@@ -186,12 +186,12 @@ class MemberDiscoveryTest {
 
     @Test
     void twoNodesWithTheSameNameAreDetected() {
-        var disks = new DisksSeen();
-        assertThat(disks.saw(id(3), 1)).isEmpty();
-        assertThat(disks.saw(id(3), 1)).isEmpty();
-        assertThat(disks.saw(id(3), 2)).as("it may have lost its disk").isEmpty();
-        assertThat(disks.saw(id(4), 1)).isEmpty();
-        assertThat(disks.saw(id(3), 1))
+        var disks = new DiskIdHistory();
+        assertThat(disks.register(id(3), 1)).isEmpty();
+        assertThat(disks.register(id(3), 1)).isEmpty();
+        assertThat(disks.register(id(3), 2)).as("it may have lost its disk").isEmpty();
+        assertThat(disks.register(id(4), 1)).isEmpty();
+        assertThat(disks.register(id(3), 1))
                 .hasValueSatisfying(why -> assertThat(why).contains("n3", "1", "2"));
     }
 
@@ -213,7 +213,7 @@ class MemberDiscoveryTest {
                 3,
                 HelloResponse.newBuilder()
                         .setNodeId("n3")
-                        .setMembership(WireMessages.bytes(new byte[] {1, 2}))
+                        .setMembership(WireMessages.wrap(new byte[] {1, 2}))
                         .build());
         found(1, 101, addresses.headMap(id(4)));
         assertUndecided(1);
@@ -238,7 +238,7 @@ class MemberDiscoveryTest {
     private void serve(int number, MembershipAt known, String clusterId) throws IOException {
         var nobody = new TreeMap<NodeId, String>();
         var cluster = Optional.of(clusterId).filter(id -> !id.isEmpty());
-        serve(number, new Hello(id(number), 0, nobody, known, cluster).response());
+        serve(number, new Hello(id(number), 0, nobody, known, cluster).toResponse());
     }
 
     private void serve(int number, HelloResponse answer) throws IOException {

@@ -41,7 +41,7 @@ class MembersTest {
     private final List<NodeId> lost = new CopyOnWriteArrayList<>();
     private final IoLoop io = new IoLoop();
     private PeerLinks links;
-    private Valve valve;
+    private BlockableProxy valve;
 
     @BeforeEach
     void start() throws IOException {
@@ -55,7 +55,7 @@ class MembersTest {
             opened.add(server);
             server.start();
         }
-        valve = new Valve(addresses.get(N2));
+        valve = new BlockableProxy(addresses.get(N2));
         opened.add(valve);
         var known = new TreeMap<>(addresses.headMap(N4));
         known.put(N2, valve.address());
@@ -83,7 +83,7 @@ class MembersTest {
     @Test
     void addingAMemberConnectsItWithoutAffectingOtherLinks() {
         int before = valve.connections();
-        links.members(membership(N1, N2, N3).with(at(N4, addresses.get(N4))));
+        links.updateMembers(membership(N1, N2, N3).with(at(N4, addresses.get(N4))));
 
         await().until(() -> links.isConnected(N4));
         assertThat(links.isConnected(N2)).isTrue();
@@ -94,7 +94,7 @@ class MembersTest {
     @Test
     void memberThatMovedIsFoundAtItsNewAddress() {
         int before = valve.connections();
-        links.members(membership(N1, N2, N3).with(at(N3, valve.address())));
+        links.updateMembers(membership(N1, N2, N3).with(at(N3, valve.address())));
         assertThat(links.isConnected(N3)).isFalse();
 
         await().until(() -> links.isConnected(N3));
@@ -104,28 +104,28 @@ class MembersTest {
 
     @Test
     void configuredAddressIsUsedIfTheLoggedAddressFails() throws IOException {
-        links.members(membership(N1, N2).with(at(N3, FreePorts.address())));
+        links.updateMembers(membership(N1, N2).with(at(N3, FreePorts.address())));
         assertThat(links.isConnected(N3)).isFalse();
 
-        await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> links.isConnected(N3));
-        assertThat(links.reachedAt(N3)).isEqualTo(MemberAddresses.text(addresses.get(N3)));
+        await().atMost(dlsms.engine.transport.LoopbackNode.TIMEOUT).until(() -> links.isConnected(N3));
+        assertThat(links.reachableAddress(N3)).isEqualTo(MemberAddresses.format(addresses.get(N3)));
     }
 
     @Test
     void selfReportedAddressIsUsedIfTheLoggedAddressFails() throws IOException {
-        links.members(membership(N1, N2, N3).with(at(N4, FreePorts.address())));
+        links.updateMembers(membership(N1, N2, N3).with(at(N4, FreePorts.address())));
         links.memberAddresses()
-                .heard(N4, MemberAddresses.text(addresses.get(N4)).orElseThrow(), "host:1");
+                .recordCall(N4, MemberAddresses.format(addresses.get(N4)).orElseThrow(), "host:1");
 
-        await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> links.isConnected(N4));
-        assertThat(links.reachedAt(N1)).contains("host:1");
+        await().atMost(dlsms.engine.transport.LoopbackNode.TIMEOUT).until(() -> links.isConnected(N4));
+        assertThat(links.reachableAddress(N1)).contains("host:1");
     }
 
     @Test
     void linkToARemovedMemberClosesAfterAGracePeriod() {
-        links.members(membership(N1, N2));
+        links.updateMembers(membership(N1, N2));
         assertThat(links.isConnected(N3)).isTrue();
-        await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> !links.isConnected(N3));
+        await().atMost(dlsms.engine.transport.LoopbackNode.TIMEOUT).until(() -> !links.isConnected(N3));
 
         assertThat(links.isConnected(N2)).isTrue();
         assertThat(lost).isEmpty();
@@ -135,11 +135,11 @@ class MembersTest {
 
     @Test
     void memberAddedAgainWithinTheGracePeriodKeepsItsLink() throws InterruptedException {
-        links.members(membership(N1, N3));
-        links.members(membership(N1, N2, N3));
+        links.updateMembers(membership(N1, N3));
+        links.updateMembers(membership(N1, N2, N3));
         int before = valve.connections();
         // Sleep, because there is no event to wait for: a bug would close the link after the grace period.
-        Thread.sleep(TransportSettings.Waits.DEFAULT.farewell().toMillis() + 500);
+        Thread.sleep(TransportSettings.Timeouts.DEFAULT.removedPeerGrace().toMillis() + 500);
 
         assertThat(links.isConnected(N2)).isTrue();
         assertThat(valve.connections()).isEqualTo(before);
@@ -147,10 +147,10 @@ class MembersTest {
 
     @Test
     void memberAddedAgainAfterItsLinkClosedIsReconnected() {
-        links.members(membership(N1, N3));
-        await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> !links.isConnected(N2));
-        links.members(membership(N1, N2, N3));
-        await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> links.isConnected(N2));
+        links.updateMembers(membership(N1, N3));
+        await().atMost(dlsms.engine.transport.LoopbackNode.TIMEOUT).until(() -> !links.isConnected(N2));
+        links.updateMembers(membership(N1, N2, N3));
+        await().atMost(dlsms.engine.transport.LoopbackNode.TIMEOUT).until(() -> links.isConnected(N2));
     }
 
     /** A member that returns after a long absence must be reconnected quickly. */
@@ -160,10 +160,10 @@ class MembersTest {
         var away = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         opened.add(away);
         Thread.ofVirtual().start(() -> refuseAll(away, attempts));
-        links.members(
+        links.updateMembers(
                 membership(N1, N2, N3).with(at(N4, new InetSocketAddress(away.getInetAddress(), away.getLocalPort()))));
 
-        await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> attempts.get() >= 18);
+        await().atMost(dlsms.engine.transport.LoopbackNode.TIMEOUT).until(() -> attempts.get() >= 18);
         assertThat(links.isConnected(N4)).isFalse();
     }
 

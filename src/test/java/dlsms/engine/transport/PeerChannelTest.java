@@ -25,8 +25,8 @@ class PeerChannelTest {
         members.put(new NodeId("n2"), FreePorts.address());
         var settings = new TransportSettings(
                 new NodeId("n2"), members, () -> Optional.of("c1"), TransportSettings.Limits.of(1 << 20, 1 << 20));
-        var others = new OtherClusters(new MemberAddresses(settings));
-        try (var n1 = new Member(N1, members.get(N1), members);
+        var others = new ClusterMismatchDetector(new MemberAddresses(settings));
+        try (var n1 = new LoopbackNode(N1, members.get(N1), members);
                 var io = new IoLoop();
                 var channel =
                         new PeerChannel(settings, new PeerChannel.Peer(N1, members.get(N1)), io, others, lost -> {})) {
@@ -36,7 +36,7 @@ class PeerChannelTest {
                     .requestVote(
                             VoteRequest.newBuilder().setTerm(1).setPreVote(true).build());
             channel.start();
-            await().atMost(Member.PATIENCE).until(channel::isReady);
+            await().atMost(LoopbackNode.TIMEOUT).until(channel::isReady);
         }
     }
 }

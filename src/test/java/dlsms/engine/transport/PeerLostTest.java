@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that a broken connection is reported immediately, unlike a silent one. n3 is reached through a {@link Valve}.
+ * Checks that a broken connection is reported immediately, unlike a silent one. n3 is reached through a
+ * {@link BlockableProxy}.
  */
 class PeerLostTest {
 
@@ -25,19 +26,19 @@ class PeerLostTest {
     /** A timeout shorter than the 8 s that an unanswered ping needs, so that a ping cannot be what detects the loss. */
     private static final Duration BEFORE_A_PING_FAILS = Duration.ofSeconds(5);
 
-    private Valve valve;
+    private BlockableProxy valve;
     private LoopbackCluster cluster;
 
     @BeforeEach
     void start() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
-        await().atMost(Member.PATIENCE).until(() -> cluster.leader() != cluster.members.get(2) || handedOver());
-        await().atMost(Member.PATIENCE)
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> cluster.leader() != cluster.members.get(2) || handedOver());
+        await().atMost(LoopbackNode.TIMEOUT)
                 .until(() -> cluster.members.stream()
                         .allMatch(member -> cluster.members.stream()
                                 .allMatch(peer -> peer == member || member.links.isConnected(peer.id))));
         cluster.leader().propose("heard by all").join();
-        cluster.awaitSame(1);
+        cluster.awaitApplied(1);
         cluster.members.forEach(member -> member.lost.clear());
     }
 
@@ -54,16 +55,16 @@ class PeerLostTest {
 
     @Test
     void deadPeerIsReportedLostOnlyOnce() {
-        Member leader = cluster.leader();
+        LoopbackNode leader = cluster.leader();
         cluster.kill(leader);
-        List<Member> others =
+        List<LoopbackNode> others =
                 cluster.members.stream().filter(each -> each != leader).toList();
 
-        for (Member each : others) {
+        for (LoopbackNode each : others) {
             await().atMost(BEFORE_A_PING_FAILS).until(() -> each.lost.contains(leader.id));
         }
         cluster.leader();
-        for (Member each : others) {
+        for (LoopbackNode each : others) {
             assertThat(Collections.frequency(each.lost, leader.id)).isEqualTo(1);
         }
         assertThat(leader.lost).as("what it closed itself").isEmpty();
@@ -71,18 +72,18 @@ class PeerLostTest {
 
     @Test
     void followerImmediatelyDetectsACutConnectionFromItsLeader() {
-        Member third = cluster.members.get(2);
+        LoopbackNode third = cluster.members.get(2);
         NodeId leader = cluster.leader().id;
-        valve.cut();
+        valve.closeConnections();
 
         await().atMost(BEFORE_A_PING_FAILS).until(() -> third.lost.contains(leader));
         await().atMost(BEFORE_A_PING_FAILS).until(() -> cluster.leader().lost.equals(List.of(N3)));
         cluster.leader().propose("after it").join();
-        cluster.awaitSame(2);
+        cluster.awaitApplied(2);
         assertThat(third.lost).containsOnly(leader);
 
-        valve.cut();
-        await().atMost(Member.PATIENCE)
+        valve.closeConnections();
+        await().atMost(LoopbackNode.TIMEOUT)
                 .until(() -> Collections.frequency(cluster.members.get(0).lost, N3)
                                 + Collections.frequency(cluster.members.get(1).lost, N3)
                         >= 3);
@@ -91,13 +92,13 @@ class PeerLostTest {
     /** The election timeout fires first. The connection is reported lost only after a ping goes unanswered. */
     @Test
     void idleConnectionCountsAsLostOnlyAfterAPingTimesOut() {
-        Member third = cluster.members.get(2);
+        LoopbackNode third = cluster.members.get(2);
         NodeId leader = cluster.leader().id;
-        valve.shut();
+        valve.block();
 
-        await().atMost(Member.PATIENCE).until(() -> third.node.leader().isEmpty());
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> third.node.leader().isEmpty());
         assertThat(third.lost).isEmpty();
-        await().atMost(Member.PATIENCE).until(() -> third.lost.contains(leader));
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> third.lost.contains(leader));
     }
 
     @Test
@@ -105,18 +106,18 @@ class PeerLostTest {
         var reported = new java.util.ArrayList<NodeId>();
         var connected = new java.util.HashSet<NodeId>();
         var losses = new PeerLossDetector(connected::contains, reported::add);
-        losses.broke(N3);
-        losses.heard(N3); // a message sent before the break, on the other connection
-        losses.broke(N3);
+        losses.onConnectionBroken(N3);
+        losses.onMessage(N3); // a message sent before the break, on the other connection
+        losses.onConnectionBroken(N3);
         assertThat(reported).containsExactly(N3);
         connected.add(N3);
-        losses.heard(N3);
-        losses.broke(N3);
+        losses.onMessage(N3);
+        losses.onConnectionBroken(N3);
         assertThat(reported).containsExactly(N3, N3);
     }
 
     private SortedMap<NodeId, InetSocketAddress> valveBeforeN3(SortedMap<NodeId, InetSocketAddress> listen) {
-        valve = new Valve(listen.get(N3));
+        valve = new BlockableProxy(listen.get(N3));
         var found = new TreeMap<>(listen);
         found.put(N3, valve.address());
         return found;

@@ -44,7 +44,7 @@ class PeerPortTest {
             VoteRequest.newBuilder().setTerm(1).setPreVote(true).build();
 
     private final SortedMap<NodeId, InetSocketAddress> members = new TreeMap<>();
-    private final Member n1;
+    private final LoopbackNode n1;
     private final ManagedChannel channel;
 
     PeerPortTest() {
@@ -52,7 +52,7 @@ class PeerPortTest {
         members.put(new NodeId("n2"), FreePorts.address());
         members.put(new NodeId("n3"), FreePorts.address());
         InetSocketAddress address = members.firstEntry().getValue();
-        n1 = new Member(members.firstKey(), address, members);
+        n1 = new LoopbackNode(members.firstKey(), address, members);
         n1.clusterId = Optional.of("c1");
         n1.start();
         channel = NettyChannelBuilder.forAddress(address).usePlaintext().build();
@@ -159,15 +159,15 @@ class PeerPortTest {
 
     @Test
     void damagedOrMalformedSnapshotEndsOnlyItsStream() {
-        SnapshotRequest good = WireSnapshots.chunk(0, ListSnapshots.chunk(0));
+        SnapshotRequest good = WireSnapshots.chunk(0, FakeSnapshots.chunk(0));
         var damaged = good.toBuilder();
         damaged.getChunkBuilder().setChecksum(good.getChunk().getChecksum() + 1);
-        SnapshotRequest begin = WireSnapshots.begin(ListSnapshots.meta(1));
+        SnapshotRequest begin = WireSnapshots.begin(FakeSnapshots.meta(1));
         var impossible = begin.toBuilder();
         impossible.getBeginBuilder().setLastTerm(0);
 
         assertThat(ends(asyncStub()::installSnapshot, begin, damaged.build())).isEqualTo(Status.Code.DATA_LOSS);
-        assertThat(n1.snapshots.staging.taken).isEmpty();
+        assertThat(n1.snapshots.staging.received).isEmpty();
         assertThat(ends(asyncStub()::installSnapshot, good)).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(ends(asyncStub()::installSnapshot, impossible.build())).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(ends(asyncStub()::installSnapshot, SnapshotRequest.getDefaultInstance()))
@@ -182,7 +182,7 @@ class PeerPortTest {
     void oversizedMessageEndsOnlyItsStream() {
         var huge = AppendEntriesRequest.newBuilder()
                 .setTerm(1)
-                .addEntries(dlsms.wire.raft.LogEntry.newBuilder().setCommand(WireMessages.bytes(new byte[20 << 20])))
+                .addEntries(dlsms.wire.raft.LogEntry.newBuilder().setCommand(WireMessages.wrap(new byte[20 << 20])))
                 .build();
         assertThat(ends(asyncStub()::appendEntries, huge)).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(n1.node.stopped()).isNotDone();

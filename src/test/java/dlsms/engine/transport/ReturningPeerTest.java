@@ -32,9 +32,9 @@ class ReturningPeerTest {
             failOnce(first);
 
             try (var second = new TestNode(N2)) {
-                second.links.start(PeerEvents.UNHEARD);
+                second.links.start(PeerEvents.NONE);
 
-                await().atMost(Member.PATIENCE).until(() -> first.links.isConnected(N2));
+                await().atMost(LoopbackNode.TIMEOUT).until(() -> first.links.isConnected(N2));
             }
         }
     }
@@ -43,7 +43,7 @@ class ReturningPeerTest {
     private void failOnce(TestNode first) throws IOException {
         try (var deaf = new ServerSocket()) {
             deaf.bind(addresses.get(N2));
-            first.links.start(PeerEvents.UNHEARD);
+            first.links.start(PeerEvents.NONE);
             try (var connection = deaf.accept()) {
                 connection.getInputStream().transferTo(OutputStream.nullOutputStream());
             }
@@ -58,7 +58,7 @@ class ReturningPeerTest {
 
         TestNode(NodeId self) throws IOException {
             var usual = TransportSettings.Limits.of(1 << 20, 1 << 20);
-            var waits = new TransportSettings.Waits(NEVER, NEVER, Duration.ofSeconds(3), NEVER, NEVER, NEVER);
+            var waits = new TransportSettings.Timeouts(NEVER, NEVER, Duration.ofSeconds(3), NEVER, NEVER, NEVER);
             var limits = new TransportSettings.Limits(
                     usual.messageBytesMax(),
                     usual.sendQueueMessagesMax(),
@@ -70,7 +70,7 @@ class ReturningPeerTest {
                     waits);
             links = new PeerLinks(new TransportSettings(self, new TreeMap<>(addresses), Optional::empty, limits), io);
             var silent = new RaftServiceGrpc.RaftServiceImplBase() {};
-            server = new PeerServer(addresses.get(self), silent.bindService(), io, limits, links::somebodyConnected);
+            server = new PeerServer(addresses.get(self), silent.bindService(), io, limits, links::onInboundConnection);
             server.start();
         }
 

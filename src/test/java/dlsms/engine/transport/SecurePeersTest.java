@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.engine.raft.NodeId;
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.SecurePorts;
 import dlsms.net.tls.TlsFolder;
 import java.io.IOException;
@@ -40,8 +40,8 @@ class SecurePeersTest {
     void clusterReplicatesOverTls() {
         cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, HOST, false)));
         cluster.start().leader().propose("in secret").join();
-        cluster.awaitSame(1);
-        assertThat(opened).allMatch(each -> each.refused() == 0);
+        cluster.awaitApplied(1);
+        assertThat(opened).allMatch(each -> each.failedHandshakes() == 0);
     }
 
     /** As after moving a server, the certificate has the right node name but an outdated address. */
@@ -49,24 +49,24 @@ class SecurePeersTest {
     void nodeIsIdentifiedByCertificateNameRegardlessOfAddress() {
         cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, "10.9.9.9", false)));
         cluster.start().leader().propose("moved").join();
-        cluster.awaitSame(1);
+        cluster.awaitApplied(1);
     }
 
     @Test
     void nodeWithoutATrustedCertificateCannotJoin() {
-        Member outside = cluster.members.getLast();
+        LoopbackNode outside = cluster.members.getLast();
         cluster.members.forEach(member ->
                 member.tls = Optional.of(tls(member == outside ? "another ca" : "ca", member.id, HOST, false)));
         leadWithout(outside);
-        await().atMost(Member.PATIENCE).until(() -> opened.getFirst().refused() > 0);
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> opened.getFirst().failedHandshakes() > 0);
         cluster.members.forEach(cluster::kill);
         outside.tls = Optional.empty(); // repeat with a node that uses plain text
         leadWithout(outside);
     }
 
-    private void leadWithout(Member outside) {
+    private void leadWithout(LoopbackNode outside) {
         cluster.start();
-        await().atMost(Member.PATIENCE)
+        await().atMost(LoopbackNode.TIMEOUT)
                 .until(() -> cluster.members.stream()
                         .filter(member -> member != outside)
                         .allMatch(member -> member.node.leader().isPresent()));
@@ -81,8 +81,8 @@ class SecurePeersTest {
         cluster.start().leader().propose("plain").join();
         int commands = 1;
         for (boolean allowsPlain : new boolean[] {true, false}) {
-            for (Member member : cluster.members) {
-                cluster.awaitSame(commands);
+            for (LoopbackNode member : cluster.members) {
+                cluster.awaitApplied(commands);
                 cluster.kill(member);
                 member.tls = Optional.of(tls("ca", member.id, HOST, allowsPlain));
                 cluster.start(member);
@@ -92,12 +92,12 @@ class SecurePeersTest {
                 commands += 1;
             }
         }
-        cluster.awaitSame(commands);
+        cluster.awaitApplied(commands);
     }
 
     private SecurePorts tls(String authority, NodeId node, String host, boolean allowsPlain) {
         try {
-            Path keys = Authority.in(folder.resolve(authority), Instant.now())
+            Path keys = CertificateAuthority.openOrCreate(folder.resolve(authority), Instant.now())
                     .issue(node.value(), List.of(host), Instant.now());
             var ports = new SecurePorts(new TlsFolder(keys), allowsPlain, () -> Set.of(HOST));
             opened.add(ports);

@@ -21,17 +21,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests sending snapshots from n1 to n2 in a running cluster. n2 is reached through a {@link Valve}. */
+/** Tests sending snapshots from n1 to n2 in a running cluster. n2 is reached through a {@link BlockableProxy}. */
 class SnapshotTest {
 
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");
 
-    private Valve valve;
+    private BlockableProxy valve;
     private LoopbackCluster cluster;
-    private Member n1;
-    private Member n2;
-    private Member n3;
+    private LoopbackNode n1;
+    private LoopbackNode n2;
+    private LoopbackNode n3;
 
     @BeforeEach
     void start() {
@@ -55,12 +55,12 @@ class SnapshotTest {
         n1.links.sendSnapshot(N2);
         awaitSent(true);
 
-        assertThat(n2.snapshotsReceived).containsExactly(ListSnapshots.meta(1));
+        assertThat(n2.snapshotsReceived).containsExactly(FakeSnapshots.meta(1));
         assertThat(n2.snapshots.staging.complete).isTrue();
-        assertThat(n2.snapshots.staging.taken).isEqualTo(chunksUpTo(30));
+        assertThat(n2.snapshots.staging.received).isEqualTo(chunksUpTo(30));
         assertThat(n1.snapshots.closed).hasValue(1);
-        assertThat(n1.links.snapshotTraffic().sentBytes()).isEqualTo(30L * ListSnapshots.CHUNK_BYTES);
-        assertThat(n2.links.snapshotTraffic().receivedBytes()).isEqualTo(30L * ListSnapshots.CHUNK_BYTES);
+        assertThat(n1.links.snapshotTraffic().sentBytes()).isEqualTo(30L * FakeSnapshots.CHUNK_BYTES);
+        assertThat(n2.links.snapshotTraffic().receivedBytes()).isEqualTo(30L * FakeSnapshots.CHUNK_BYTES);
         assertThat(n2.links.snapshotTraffic().running()).isEmpty();
     }
 
@@ -75,9 +75,9 @@ class SnapshotTest {
     @Test
     void interruptedSnapshotResumesWhereItStopped() {
         var once = new AtomicBoolean();
-        n2.snapshots.staging.before = number -> {
+        n2.snapshots.staging.beforeChunk = number -> {
             if (number == 20 && once.compareAndSet(false, true)) {
-                valve.cut();
+                valve.closeConnections();
             }
         };
         n1.links.sendSnapshot(N2);
@@ -88,15 +88,15 @@ class SnapshotTest {
         n1.links.sendSnapshot(N2);
         awaitSent(true);
 
-        assertThat(n2.snapshotsReceived).containsExactly(ListSnapshots.meta(1));
-        assertThat(n2.snapshots.staging.taken).as("each once").isEqualTo(chunksUpTo(30));
+        assertThat(n2.snapshotsReceived).containsExactly(FakeSnapshots.meta(1));
+        assertThat(n2.snapshots.staging.received).as("each once").isEqualTo(chunksUpTo(30));
         assertThat(n1.snapshots.opened).hasValue(1);
-        assertThat(n1.links.snapshotTraffic().sentBytes()).isLessThan(2 * 30L * ListSnapshots.CHUNK_BYTES);
+        assertThat(n1.links.snapshotTraffic().sentBytes()).isLessThan(2 * 30L * FakeSnapshots.CHUNK_BYTES);
     }
 
     @Test
     void snapshotRejectedByTheReceiverIsRecreated() {
-        n2.snapshots.staging.before = number -> {
+        n2.snapshots.staging.beforeChunk = number -> {
             if (number == 3 && n1.snapshots.opened.get() == 1) {
                 throw new IllegalArgumentException("this one is bad");
             }
@@ -107,14 +107,14 @@ class SnapshotTest {
         n1.links.sendSnapshot(N2);
         awaitSent(true);
 
-        assertThat(n2.snapshotsReceived).containsExactly(ListSnapshots.meta(2));
+        assertThat(n2.snapshotsReceived).containsExactly(FakeSnapshots.meta(2));
         assertThat(n1.snapshots.closed).hasValue(2);
     }
 
     @Test
     void fullDiskEndsTheStreamButNotTheNode() {
         var full = new AtomicBoolean(true);
-        n2.snapshots.staging.before = number -> {
+        n2.snapshots.staging.beforeChunk = number -> {
             if (number == 3 && full.get()) {
                 throw new DiskException("full");
             }
@@ -125,7 +125,7 @@ class SnapshotTest {
         n1.snapshotsSent.clear();
         n1.links.sendSnapshot(N2);
         awaitSent(true);
-        assertThat(n2.snapshots.staging.taken).isEqualTo(chunksUpTo(30));
+        assertThat(n2.snapshots.staging.received).isEqualTo(chunksUpTo(30));
     }
 
     /** Little data is buffered for a slow disk, and that data does not delay Appends. */
@@ -133,13 +133,13 @@ class SnapshotTest {
     void slowReceiverThrottlesOnlyTheSnapshot() {
         n1.snapshots.chunks = 600;
         var permits = new Semaphore(0);
-        n2.snapshots.staging.before = number -> acquire(permits);
+        n2.snapshots.staging.beforeChunk = number -> acquire(permits);
         n1.links.sendSnapshot(N2);
         await().until(() -> !n2.links.snapshotTraffic().running().isEmpty());
         for (int i = 0; i < 50; i++) {
             assertThat(cluster.leader().propose("meanwhile " + i).join()).isInstanceOf(AppliedProposal.class);
         }
-        cluster.awaitSame(50);
+        cluster.awaitApplied(50);
 
         assertThat(n1.links.snapshotTraffic().sentBytes()).isLessThan(12L << 20);
         assertThat(n1.links.snapshotTraffic().running())
@@ -152,7 +152,7 @@ class SnapshotTest {
     @Test
     void receiverAcceptsOneSnapshotAtATime() {
         var permits = new Semaphore(0);
-        n2.snapshots.staging.before = number -> acquire(permits);
+        n2.snapshots.staging.beforeChunk = number -> acquire(permits);
         n1.links.sendSnapshot(N2);
         await().until(() -> !n2.links.snapshotTraffic().running().isEmpty());
         n3.links.sendSnapshot(N2);
@@ -163,33 +163,33 @@ class SnapshotTest {
         n3.snapshotsSent.clear();
         n3.links.sendSnapshot(N2);
         await().until(() -> n3.snapshotsSent.equals(List.of(false)));
-        assertThat(n2.snapshots.staging.taken)
+        assertThat(n2.snapshots.staging.received)
                 .as("what is to be installed stays")
                 .hasSize(30);
         n2.commitIndex = 1_000;
         n3.snapshotsSent.clear();
         n3.links.sendSnapshot(N2);
         await().until(() -> n3.snapshotsSent.equals(List.of(true)));
-        assertThat(n2.snapshots.staging.taken).as("it has all that already").hasSize(30);
+        assertThat(n2.snapshots.staging.received).as("it has all that already").hasSize(30);
     }
 
     @Test
     void senderStreamsToTwoPeersConcurrently() {
         var permits = new Semaphore(0);
-        n2.snapshots.staging.before = number -> acquire(permits);
-        n3.snapshots.staging.before = number -> acquire(permits);
+        n2.snapshots.staging.beforeChunk = number -> acquire(permits);
+        n3.snapshots.staging.beforeChunk = number -> acquire(permits);
         n1.links.sendSnapshot(N2);
         n1.links.sendSnapshot(N3);
         await().until(() -> n1.links.snapshotTraffic().running().size() == 2);
         permits.release(60);
-        await().atMost(Member.PATIENCE).until(() -> n1.snapshotsSent.equals(List.of(true, true)));
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> n1.snapshotsSent.equals(List.of(true, true)));
     }
 
     @Test
     void closingTheSenderReleasesItsSnapshot() {
         n1.snapshots.chunks = 10_000;
         n1.links.sendSnapshot(N2);
-        await().until(() -> n2.snapshots.staging.taken.size() > 5);
+        await().until(() -> n2.snapshots.staging.received.size() > 5);
         cluster.kill(n1);
 
         assertThat(n1.snapshots.closed).hasValue(1);
@@ -208,7 +208,7 @@ class SnapshotTest {
     }
 
     private void awaitSent(boolean arrived) {
-        await().atMost(Member.PATIENCE).until(() -> n1.snapshotsSent.equals(Collections.singletonList(arrived)));
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> n1.snapshotsSent.equals(Collections.singletonList(arrived)));
     }
 
     private static List<Long> chunksUpTo(int chunks) {
@@ -226,7 +226,7 @@ class SnapshotTest {
     }
 
     private SortedMap<NodeId, InetSocketAddress> valveBeforeN2(SortedMap<NodeId, InetSocketAddress> listen) {
-        valve = new Valve(listen.get(N2));
+        valve = new BlockableProxy(listen.get(N2));
         var found = new TreeMap<>(listen);
         found.put(N2, valve.address());
         return found;

@@ -13,7 +13,14 @@ import org.junit.jupiter.api.Test;
 class StreamSenderTest {
 
     private static final TransportSettings.Limits LIMITS = new TransportSettings.Limits(
-            1_000, 3, 1_000, 10, 1_000, 10, TransportSettings.SnapshotLimits.DEFAULT, TransportSettings.Waits.DEFAULT);
+            1_000,
+            3,
+            1_000,
+            10,
+            1_000,
+            10,
+            TransportSettings.SnapshotLimits.DEFAULT,
+            TransportSettings.Timeouts.DEFAULT);
 
     private final Stream stream = new Stream();
     private final StreamSender<BytesValue> sender = new StreamSender<>(stream, LIMITS);
@@ -67,7 +74,7 @@ class StreamSenderTest {
 
     @Test
     void backoffDoublesUpToItsLimitAndResetsOnSuccess() {
-        var backoff = new Backoff(TransportSettings.Waits.DEFAULT, new SplittableRandom(1));
+        var backoff = new Backoff(TransportSettings.Timeouts.DEFAULT, new SplittableRandom(1));
         for (int attempt = 0; attempt < 100; attempt++) {
             Duration most = Duration.ofMillis(Math.min(1_000, 20L << Math.min(attempt, 20)));
             assertThat(backoff.next()).isBetween(most.dividedBy(2), most);
@@ -77,7 +84,7 @@ class StreamSenderTest {
     }
 
     private static BytesValue message(int bytes) {
-        return BytesValue.of(WireMessages.bytes(new byte[bytes]));
+        return BytesValue.of(WireMessages.wrap(new byte[bytes]));
     }
 
     /** A fake stream that becomes ready when the test says so. */

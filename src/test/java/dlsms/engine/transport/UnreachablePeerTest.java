@@ -21,7 +21,7 @@ class UnreachablePeerTest {
 
     private static final NodeId N3 = new NodeId("n3");
 
-    private Valve valve;
+    private BlockableProxy valve;
     private LoopbackCluster cluster;
 
     @AfterEach
@@ -33,10 +33,10 @@ class UnreachablePeerTest {
     @Test
     void peerThatNeverReadsDoesNotDelayOtherNodes() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3);
-        valve.shut();
+        valve.block();
         cluster.start(cluster.members.get(0));
         cluster.start(cluster.members.get(1));
-        Member leader = cluster.leader();
+        LoopbackNode leader = cluster.leader();
         await().until(() -> valve.connections() > 0);
 
         assertApplied(proposeMegabytes(leader, 40));
@@ -46,74 +46,74 @@ class UnreachablePeerTest {
     @Test
     void stalledPeerDoesNotDelayOtherNodesAndLaterCatchesUp() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
-        Member leader = leaderOtherThanN3();
+        LoopbackNode leader = leaderOtherThanN3();
         assertApplied(proposeMegabytes(leader, 1));
-        valve.shut();
+        valve.block();
         assertApplied(proposeMegabytes(leader, 40));
-        Member third = cluster.members.get(2);
+        LoopbackNode third = cluster.members.get(2);
         assertThat(third.machine.commands().size()).isLessThan(410);
-        valve.open();
+        valve.unblock();
 
-        cluster.awaitSame(410);
+        cluster.awaitApplied(410);
     }
 
     @Test
     void droppedPeerConnectionIsReestablished() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
-        Member leader = leaderOtherThanN3();
+        LoopbackNode leader = leaderOtherThanN3();
         for (int i = 1; i <= 3; i++) {
-            valve.cut();
+            valve.closeConnections();
             assertApplied(proposeMegabytes(leader, 1));
-            cluster.awaitSame(10 * i);
+            cluster.awaitApplied(10 * i);
         }
     }
 
     @Test
     void peerIsReconnectedAfterItsServerRestarts() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
-        Member leader = leaderOtherThanN3();
-        Member third = cluster.members.get(2);
+        LoopbackNode leader = leaderOtherThanN3();
+        LoopbackNode third = cluster.members.get(2);
         third.stopServer();
         await().until(() -> !leader.links.isConnected(N3));
         assertApplied(proposeMegabytes(leader, 1));
         third.startServer();
-        await().atMost(Member.PATIENCE).until(() -> leader.links.isConnected(N3));
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> leader.links.isConnected(N3));
 
-        cluster.awaitSame(10);
+        cluster.awaitApplied(10);
     }
 
     /** Connections opened before the nodes had a cluster id are checked again once they have one. */
     @Test
     void peerIsDisconnectedWhenItTurnsOutToBelongToAnotherCluster() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
-        Member leader = leaderOtherThanN3();
+        LoopbackNode leader = leaderOtherThanN3();
         assertApplied(proposeMegabytes(leader, 1));
-        cluster.awaitSame(10);
+        cluster.awaitApplied(10);
         cluster.members.forEach(member -> member.clusterId = Optional.of(member.id.equals(N3) ? "c2" : "c1"));
-        Member third = cluster.members.get(2);
-        await().atMost(Member.PATIENCE).until(() -> third.node.leader().isEmpty());
+        LoopbackNode third = cluster.members.get(2);
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> third.node.leader().isEmpty());
 
         assertApplied(proposeMegabytes(leader, 1));
         assertThat(third.machine.commands()).hasSize(10);
     }
 
     private SortedMap<NodeId, InetSocketAddress> valveBeforeN3(SortedMap<NodeId, InetSocketAddress> listen) {
-        valve = new Valve(listen.get(N3));
+        valve = new BlockableProxy(listen.get(N3));
         var found = new TreeMap<>(listen);
         found.put(N3, valve.address());
         return found;
     }
 
-    private Member leaderOtherThanN3() {
-        await().atMost(Member.PATIENCE).until(() -> {
-            Member leader = cluster.leader();
+    private LoopbackNode leaderOtherThanN3() {
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> {
+            LoopbackNode leader = cluster.leader();
             boolean third = leader.id.equals(N3);
             return !third || !leader.node.transferTo("n1");
         });
         return cluster.leader();
     }
 
-    private static ArrayList<CompletableFuture<ProposalOutcome>> proposeMegabytes(Member member, int megabytes) {
+    private static ArrayList<CompletableFuture<ProposalOutcome>> proposeMegabytes(LoopbackNode member, int megabytes) {
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
         for (int i = 0; i < 10 * megabytes; i++) {
             answers.add(member.propose(new byte[100_000]));

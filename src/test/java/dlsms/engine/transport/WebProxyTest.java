@@ -47,7 +47,7 @@ class WebProxyTest {
     void nodesConnectDirectlyDespiteASystemProxy() {
         try (var cluster = LoopbackCluster.of(3).start()) {
             cluster.leader().propose("heard by all").join();
-            cluster.awaitSame(1);
+            cluster.awaitApplied(1);
             assertThat(cluster.anyRunning().machine.commands()).hasSize(1);
         }
     }

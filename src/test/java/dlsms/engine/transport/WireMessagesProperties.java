@@ -24,9 +24,9 @@ class WireMessagesProperties {
 
     @Property(tries = 500)
     void arbitraryBytesAreDecodedOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
-        readOrRefused(() -> WireMessages.append(AppendEntriesRequest.parseFrom(bytes)));
-        readOrRefused(() -> WireMessages.vote(VoteRequest.parseFrom(bytes)));
-        readOrRefused(() -> WireMessages.answered(AppendEntriesResponse.parseFrom(bytes)));
+        readOrRefused(() -> WireMessages.appendRequest(AppendEntriesRequest.parseFrom(bytes)));
+        readOrRefused(() -> WireMessages.voteRequest(VoteRequest.parseFrom(bytes)));
+        readOrRefused(() -> WireMessages.appendResponse(AppendEntriesResponse.parseFrom(bytes)));
         readOrRefused(() -> ForwardResponse.parseFrom(bytes).getAnswersList().forEach(WireMessages::answer));
     }
 
@@ -46,7 +46,7 @@ class WireMessagesProperties {
                     .setIndex(previousIndex + wire.getEntriesCount() + 1)
                     .setKind(EntryKind.NOOP));
         }
-        readOrRefused(() -> assertWhole(WireMessages.append(wire.build())));
+        readOrRefused(() -> assertWhole(WireMessages.appendRequest(wire.build())));
     }
 
     @Property(tries = 300)
@@ -61,9 +61,11 @@ class WireMessagesProperties {
         entries.add(
                 LogEntry.chained(index, new LogPosition(term, index + 1), LogEntry.Kind.COMMAND, stampMicros, command));
         var append = new Message.Append(term, previous, index, entries, index, 0);
-        var bytes = WireMessages.append(append, "n1", new IdentityHashMap<>()).toByteArray();
+        var bytes = WireMessages.appendRequest(append, "n1", new IdentityHashMap<>())
+                .toByteArray();
 
-        assertThat(WireMessages.append(AppendEntriesRequest.parseFrom(bytes))).isEqualTo(append);
+        assertThat(WireMessages.appendRequest(AppendEntriesRequest.parseFrom(bytes)))
+                .isEqualTo(append);
     }
 
     @Property(tries = 200)
@@ -74,8 +76,8 @@ class WireMessagesProperties {
             throws InvalidProtocolBufferException {
         var last = new LogPosition(term, 1);
         var vote = new Message.RequestVote(term, last, reason, disk);
-        assertThat(WireMessages.vote(
-                        VoteRequest.parseFrom(WireMessages.vote(vote, "n1").toByteArray())))
+        assertThat(WireMessages.voteRequest(VoteRequest.parseFrom(
+                        WireMessages.voteRequest(vote, "n1").toByteArray())))
                 .isEqualTo(vote);
         var appended = new Message.Appended(term, 1, 0, disk);
         assertThat(answered(WireMessages.appended(appended))).isEqualTo(appended);
@@ -91,8 +93,8 @@ class WireMessagesProperties {
                         .setTerm(1)
                         .setIndex(1)
                         .setKind(EntryKind.MEMBERS)
-                        .setCommand(WireMessages.bytes(bytes)));
-        readOrRefused(() -> assertThat(Membership.decode(WireMessages.append(wire.build())
+                        .setCommand(WireMessages.wrap(bytes)));
+        readOrRefused(() -> assertThat(Membership.decode(WireMessages.appendRequest(wire.build())
                                 .entries()
                                 .getFirst()
                                 .command())
@@ -101,7 +103,7 @@ class WireMessagesProperties {
     }
 
     private static Message answered(AppendEntriesResponse wire) throws InvalidProtocolBufferException {
-        return WireMessages.answered(AppendEntriesResponse.parseFrom(wire.toByteArray()));
+        return WireMessages.appendResponse(AppendEntriesResponse.parseFrom(wire.toByteArray()));
     }
 
     private static void assertWhole(Message.Append append) {

@@ -37,27 +37,29 @@ class WireMessagesTest {
     @EnumSource(Message.RequestVote.Reason.class)
     void voteRequestSurvivesARoundTrip(Message.RequestVote.Reason reason) throws Exception {
         var vote = new Message.RequestVote(5, LAST, reason);
-        var wire = WireMessages.vote(vote, "n1");
+        var wire = WireMessages.voteRequest(vote, "n1");
         assertThat(wire.getCandidateId()).isEqualTo("n1");
-        assertThat(WireMessages.vote(VoteRequest.parseFrom(wire.toByteArray()))).isEqualTo(vote);
+        assertThat(WireMessages.voteRequest(VoteRequest.parseFrom(wire.toByteArray())))
+                .isEqualTo(vote);
     }
 
     @Test
     void votesAndReadsSurviveARoundTrip() {
         var vote = new Message.Vote(5, true, true);
-        assertThat(WireMessages.voted(WireMessages.voted(vote))).isEqualTo(vote);
+        assertThat(WireMessages.voteResponse(WireMessages.voteResponse(vote))).isEqualTo(vote);
         var read = new Message.ReadRequest(5, 9);
-        assertThat(WireMessages.read(WireMessages.read(read))).isEqualTo(read);
+        assertThat(WireMessages.readRequest(WireMessages.readRequest(read))).isEqualTo(read);
         var granted = new Message.ReadGranted(5, 9, 17);
-        assertThat(WireMessages.granted(WireMessages.granted(granted))).isEqualTo(granted);
+        assertThat(WireMessages.readResponse(WireMessages.readResponse(granted)))
+                .isEqualTo(granted);
     }
 
     @Test
     void entriesAndTheirHashChainSurviveARoundTrip() throws Exception {
         var append = new Message.Append(5, LAST, -7, entries(LAST, 3, 5, 5), 16, 2);
-        var wire = WireMessages.append(append, "n1", new IdentityHashMap<>());
+        var wire = WireMessages.appendRequest(append, "n1", new IdentityHashMap<>());
         assertThat(wire.getLeaderId()).isEqualTo("n1");
-        var read = WireMessages.append(AppendEntriesRequest.parseFrom(wire.toByteArray()));
+        var read = WireMessages.appendRequest(AppendEntriesRequest.parseFrom(wire.toByteArray()));
 
         assertThat(read).isEqualTo(append);
         assertThat(read.entries().getFirst().follows(1234)).isTrue();
@@ -66,9 +68,9 @@ class WireMessagesTest {
     @Test
     void appendResponsesSurviveARoundTrip() {
         var appended = new Message.Appended(5, 17, 2);
-        assertThat(WireMessages.answered(WireMessages.appended(appended))).isEqualTo(appended);
+        assertThat(WireMessages.appendResponse(WireMessages.appended(appended))).isEqualTo(appended);
         var rejected = new Message.AppendRejected(5, 16, LAST, 2);
-        assertThat(WireMessages.answered(WireMessages.rejected(rejected))).isEqualTo(rejected);
+        assertThat(WireMessages.appendResponse(WireMessages.rejected(rejected))).isEqualTo(rejected);
     }
 
     @Test
@@ -95,13 +97,13 @@ class WireMessagesTest {
         var members = new Membership(List.of(
                 new Member(new NodeId("n1"), "host-1:7001", Member.Role.VOTER, Long.MAX_VALUE),
                 new Member(new NodeId("n2"), "[::1]:7001", Member.Role.RETURNING, 5)));
-        var wire = WireMessages.append(appendOfMembers(members.encode()), "n1", new IdentityHashMap<>());
-        var read = WireMessages.append(AppendEntriesRequest.parseFrom(wire.toByteArray()));
+        var wire = WireMessages.appendRequest(appendOfMembers(members.encode()), "n1", new IdentityHashMap<>());
+        var read = WireMessages.appendRequest(AppendEntriesRequest.parseFrom(wire.toByteArray()));
 
         assertThat(Membership.decode(read.entries().getFirst().command())).isEqualTo(members);
         for (String nonsense : List.of("", "VOTER n1 x y", "BOSS n1 5 h:1", "VOTER n1 -5 h:1", "VOTER n1 5")) {
             var bad = appendOfMembers(nonsense.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-            refused(WireMessages.append(bad, "n1", new IdentityHashMap<>()).toBuilder());
+            refused(WireMessages.appendRequest(bad, "n1", new IdentityHashMap<>()).toBuilder());
         }
     }
 
@@ -112,7 +114,7 @@ class WireMessagesTest {
 
     @Test
     void snapshotHeaderSurvivesARoundTrip() throws Exception {
-        SnapshotMeta meta = ListSnapshots.meta(-9);
+        SnapshotMeta meta = FakeSnapshots.meta(-9);
         assertThat(WireSnapshots.begin(
                         SnapshotRequest.parseFrom(WireSnapshots.begin(meta).toByteArray())
                                 .getBegin()))
@@ -153,7 +155,7 @@ class WireMessagesTest {
     private static int serializedSize(List<LogEntry> entries) {
         var previous = new LogPosition(Long.MAX_VALUE, Long.MAX_VALUE);
         var append = new Message.Append(Long.MAX_VALUE, previous, -1, entries, Long.MAX_VALUE, Long.MAX_VALUE);
-        return WireMessages.append(append, "n".repeat(32), new IdentityHashMap<>())
+        return WireMessages.appendRequest(append, "n".repeat(32), new IdentityHashMap<>())
                 .getSerializedSize();
     }
 
@@ -162,8 +164,8 @@ class WireMessagesTest {
     void entryIsEncodedOnceForAllFollowers() {
         var encoded = new IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry>();
         var entries = entries(LAST, 5);
-        var one = WireMessages.append(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
-        var two = WireMessages.append(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
+        var one = WireMessages.appendRequest(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
+        var two = WireMessages.appendRequest(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
         assertThat(one.getEntries(0)).isSameAs(two.getEntries(0));
     }
 
@@ -188,29 +190,29 @@ class WireMessagesTest {
                 .setPreVote(true)
                 .setTransfer(true)
                 .build());
-        assertThatThrownBy(() ->
-                        WireMessages.voted(VoteResponse.newBuilder().setTerm(-1).build()))
+        assertThatThrownBy(() -> WireMessages.voteResponse(
+                        VoteResponse.newBuilder().setTerm(-1).build()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.read(
+        assertThatThrownBy(() -> WireMessages.readRequest(
                         ReadIndexRequest.newBuilder().setTerm(1).setRound(-1).build()))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> WireMessages.answer(ForwardedAnswer.getDefaultInstance()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.answered(AppendEntriesResponse.newBuilder()
+        assertThatThrownBy(() -> WireMessages.appendResponse(AppendEntriesResponse.newBuilder()
                         .setSuccess(true)
                         .setMatchIndex(-1)
                         .build()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.answered(
+        assertThatThrownBy(() -> WireMessages.appendResponse(
                         AppendEntriesResponse.newBuilder().setDisk(-1).build()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void malformedAppendsAreRefused() {
-        var good = WireMessages.append(
+        var good = WireMessages.appendRequest(
                 new Message.Append(5, LAST, 0, entries(LAST, 4, 5), 16, 0), "n1", new IdentityHashMap<>());
-        assertThat(WireMessages.append(good)).isNotNull();
+        assertThat(WireMessages.appendRequest(good)).isNotNull();
         refused(good.toBuilder().setTerm(-5));
         refused(good.toBuilder().setTerm(4));
         refused(good.toBuilder().setPrevLogIndex(-17));
@@ -228,11 +230,11 @@ class WireMessagesTest {
     }
 
     private static void refused(VoteRequest wire) {
-        assertThatThrownBy(() -> WireMessages.vote(wire)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> WireMessages.voteRequest(wire)).isInstanceOf(IllegalArgumentException.class);
     }
 
     private static void refused(AppendEntriesRequest.Builder wire) {
-        assertThatThrownBy(() -> WireMessages.append(
+        assertThatThrownBy(() -> WireMessages.appendRequest(
                         AppendEntriesRequest.parseFrom(wire.build().toByteArray())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .isNotInstanceOf(InvalidProtocolBufferException.class);

@@ -6,7 +6,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-class AccountsOverHttpTest extends OnOneNode {
+class AccountsOverHttpTest extends SingleNodeTestBase {
 
     private static final String ALICES = "/v1/users/student:S2021001";
 
@@ -48,8 +48,8 @@ class AccountsOverHttpTest extends OnOneNode {
         assertThat(own.get("name").getAsString()).isEqualTo("Alice <b>");
         assertThat(own.get("blocked").getAsBoolean()).isTrue();
 
-        String slot = "{\"seat_id\":3,\"start_time\":\"" + node.one.clock.now() + "\",\"end_time\":\""
-                + node.one.clock.now().plusSeconds(3_600) + "\"}";
+        String slot = "{\"seat_id\":3,\"start_time\":\"" + node.testNode.clock.now() + "\",\"end_time\":\""
+                + node.testNode.clock.now().plusSeconds(3_600) + "\"}";
         JsonObject refused = json(node.send(post(node.by(ALICE, "/v1/reservations"), slot)));
         assertThat(refused.get("reason").getAsString()).isEqualTo("BLOCKED");
         assertThat(json(patch(node.byStaff(ALICES), "{\"blocked\":false}"))
@@ -118,8 +118,8 @@ class AccountsOverHttpTest extends OnOneNode {
 
     private int reserveForAlice(int seat) {
         String slot = "{\"user\":\"student:S2021001\",\"seat_id\":" + seat + ",\"start_time\":\""
-                + node.one.clock.now() + "\",\"end_time\":\""
-                + node.one.clock.now().plusSeconds(3_600) + "\"}";
+                + node.testNode.clock.now() + "\",\"end_time\":\""
+                + node.testNode.clock.now().plusSeconds(3_600) + "\"}";
         return node.send(post(node.by(WebNode.BOB, "/v1/reservations"), slot)).statusCode();
     }
 
@@ -129,10 +129,10 @@ class AccountsOverHttpTest extends OnOneNode {
         JsonObject key = json(made);
         assertThat(key.getAsJsonObject("user").get("student_id").getAsString()).isEqualTo("api:Door panel");
         assertThat(Instant.parse(key.get("expire_time").getAsString()))
-                .isAfter(node.one.clock.now().plus(Duration.ofDays(29)));
+                .isAfter(node.testNode.clock.now().plus(Duration.ofDays(29)));
         String bearer = "Bearer " + key.get("token").getAsString();
 
-        node.one.clock.forward(Duration.ofDays(20));
+        node.testNode.clock.advance(Duration.ofDays(20));
         assertThat(node.send(node.request("/v1/branches").header("Authorization", bearer))
                         .statusCode())
                 .isEqualTo(200);
@@ -157,8 +157,8 @@ class AccountsOverHttpTest extends OnOneNode {
     void ruleDryRunEvaluatesPastReservationsWithoutSavingTheRules() {
         assertThat(node.send(post(
                                 node.by(ALICE, "/v1/reservations"),
-                                "{\"seat_id\":3,\"start_time\":\"" + node.one.clock.now() + "\",\"end_time\":\""
-                                        + node.one.clock.now().plusSeconds(7_200) + "\"}"))
+                                "{\"seat_id\":3,\"start_time\":\"" + node.testNode.clock.now() + "\",\"end_time\":\""
+                                        + node.testNode.clock.now().plusSeconds(7_200) + "\"}"))
                         .statusCode())
                 .isEqualTo(200);
         JsonObject trial = json(node.send(post(

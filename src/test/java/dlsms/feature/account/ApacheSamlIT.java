@@ -40,7 +40,7 @@ class ApacheSamlIT {
 
     private final Set<String> updatedPages = ConcurrentHashMap.newKeySet();
     private SamlProvider provider;
-    private Apache apache;
+    private ApacheProxy apache;
     private HttpClient client;
     private SamlSite site;
 
@@ -48,7 +48,7 @@ class ApacheSamlIT {
     void prepare() throws Exception {
         assumeTrue(SignInTools.areThere(), "no Apache here");
         provider = new SamlProvider(folder);
-        apache = new Apache(FreePorts.address().getPort());
+        apache = new ApacheProxy(FreePorts.address().getPort());
         client = HttpClient.newBuilder().sslContext(apache.useTls()).build();
     }
 

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
-import dlsms.http.LogWatch;
+import dlsms.http.LogCapture;
 import dlsms.http.RawHttp;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.CasServer;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.OidcAuthenticator;
+import dlsms.integration.auth.OidcClientConfig;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
-import dlsms.integration.auth.UniversityAccounts;
-import dlsms.integration.auth.UniversityClaims;
-import dlsms.integration.auth.UniversityClient;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
@@ -43,40 +43,39 @@ class CasSignInTest {
             <cas:attributes><cas:displayName>Ada Grünwald 王</cas:displayName>
               <cas:affiliation>student</cas:affiliation><cas:affiliation>library</cas:affiliation></cas:attributes>""";
 
-    private final LogWatch log = new LogWatch();
-    private StrictCas campus;
+    private final LogCapture log = new LogCapture();
+    private StrictCasServer campus;
     private WebNode node;
     private String site;
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        campus = new StrictCas();
+        campus = new StrictCasServer();
         campus.knows(ADA);
         int port = FreePorts.address().getPort();
         site = "http://127.0.0.1:" + port;
-        var claims =
-                UniversityClaims.parse(CasServer.USUAL_ATTRIBUTES, "--cas-attributes", "staff=affiliation:library");
+        var claims = ClaimMapping.parse(CasServer.DEFAULT_ATTRIBUTES, "--cas-attributes", "staff=affiliation:library");
         var server = new CasServer(campus.address(), URI.create(site), claims, Optional.empty());
         node = WebNode.of(
                 folder,
                 port,
-                new Access.SignIn(
+                new Access.SignInConfig(
                         Optional.of(otherService()),
                         Optional.empty(),
                         Optional.of(server),
                         Optional.of(webServer()),
-                        PasswordUse.STAFF,
+                        PasswordSignInScope.STAFF,
                         false));
     }
 
     /** Returns a second sign-in service, which is configured but never used to sign in. */
-    private UniversityAccounts otherService() {
-        return new UniversityAccounts(new UniversityClient(
+    private OidcAuthenticator otherService() {
+        return new OidcAuthenticator(new OidcClientConfig(
                 campus.address(),
                 "dlsms",
                 Optional.empty(),
-                UniversityClient.scopes(UniversityClient.USUAL_SCOPES),
-                UniversityClaims.parse(UniversityClaims.USUAL),
+                OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                ClaimMapping.parse(ClaimMapping.DEFAULT),
                 Optional.empty()));
     }
 
@@ -84,7 +83,7 @@ class CasSignInTest {
         return new SignInProxy(
                 TrustedProxies.parse(TrustedProxies.NONE),
                 List.of(),
-                UniversityClaims.parse(SignInProxy.USUAL_ATTRIBUTES),
+                ClaimMapping.parse(SignInProxy.DEFAULT_ATTRIBUTES),
                 Optional.empty());
     }
 
@@ -227,7 +226,7 @@ class CasSignInTest {
         String[] visit = begin("/");
         var answer = comeBack(visit[0], visit[1], campus.ticket(visit[1], false));
         finalPage(answer);
-        node.one.clock.forward(Duration.ofSeconds(2)); // token timestamps have a resolution of one second
+        node.testNode.clock.advance(Duration.ofSeconds(2)); // token timestamps have a resolution of one second
         return answer.headers().allValues("Set-Cookie").stream()
                 .filter(each -> each.startsWith("dlsms_session="))
                 .map(each -> each.split(";")[0])

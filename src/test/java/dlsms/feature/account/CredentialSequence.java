@@ -3,13 +3,13 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.OwnIds;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.storage.DecodedRecords;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
-import dlsms.server.DataTools;
-import dlsms.service.OneNode;
+import dlsms.server.tools.DataTools;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -47,7 +47,7 @@ final class CredentialSequence implements AutoCloseable {
     /** The bodies of the calls with which the administrator may be able to sign in, each with the ID of its account. */
     private final Map<String, String> secrets = new TreeMap<>();
 
-    private SignIns signIns;
+    private SignInClient signIns;
     private Optional<Path> backup = Optional.empty();
     private int restores;
 
@@ -61,7 +61,7 @@ final class CredentialSequence implements AutoCloseable {
         Token(JsonObject session, boolean isOfAdministrator) {
             this.text = session.get("token").getAsString();
             this.isOfAdministrator = isOfAdministrator;
-            this.isKey = OwnIds.isProgram(
+            this.isKey = MachineAccountIds.isProgram(
                     session.getAsJsonObject("user").get("student_id").getAsString());
             this.user = session.getAsJsonObject("user").get("id").getAsInt();
         }
@@ -81,9 +81,9 @@ final class CredentialSequence implements AutoCloseable {
 
     private void start() {
         try {
-            OneNode one = OneNode.ofTheFirstLevel(data(restores));
+            TestNode one = TestNode.atFirstLevel(data(restores));
             one.raiseTo(level);
-            signIns = new SignIns(new WebNode(one));
+            signIns = new SignInClient(new WebNode(one));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -114,7 +114,7 @@ final class CredentialSequence implements AutoCloseable {
                 call(own, "POST " + account + ":setPassword", "{'password':'of administrator'}")
                         .ifPresent(user -> keepPassword(target));
             case 2 ->
-                call(own, "POST /v1/users:import", SignIns.imported("student_id,name\n" + target + ",New\n"))
+                call(own, "POST /v1/users:import", SignInClient.imported("student_id,name\n" + target + ",New\n"))
                         .ifPresent(report -> report.getAsJsonArray("new_accounts")
                                 .forEach(made -> keepCode(target, made.getAsJsonObject())));
             case 3 ->
@@ -172,7 +172,7 @@ final class CredentialSequence implements AutoCloseable {
     /** Gives the rightful owner a session or a key. */
     private void signIn(String target) {
         Optional<JsonObject> session;
-        if (OwnIds.isProgram(target)) {
+        if (MachineAccountIds.isProgram(target)) {
             session = call(
                     signIns.staff(),
                     "POST /v1/apiKeys",
@@ -187,7 +187,7 @@ final class CredentialSequence implements AutoCloseable {
                     .flatMap(made -> call(
                             signIns.anybody(),
                             "POST /v1/sessions:redeem",
-                            SignIns.redemption(target, made.get("code").getAsString())));
+                            SignInClient.redemption(target, made.get("code").getAsString())));
         }
         session.ifPresent(own -> keep(own, false));
     }
@@ -214,12 +214,12 @@ final class CredentialSequence implements AutoCloseable {
         try {
             if (random.nextInt(3) > 0) {
                 story.add("a day passes");
-                signIns.node().one.clock.forward(Duration.ofHours(25));
+                signIns.node().testNode.clock.advance(Duration.ofHours(25));
             } else if (backup.isEmpty()) {
                 story.add("backup");
                 backup = Optional.of(Files.write(
                         folder.resolve("backup"),
-                        DecodedRecords.backup(signIns.node().one.database())));
+                        DecodedRecords.backup(signIns.node().testNode.database())));
             } else {
                 restore(backup.get());
             }
@@ -230,18 +230,19 @@ final class CredentialSequence implements AutoCloseable {
 
     private void restore(Path file) {
         story.add("restore, with the folder of the lost node");
-        Instant now = signIns.node().one.clock.now();
+        Instant now = signIns.node().testNode.clock.now();
         close();
         restores++;
         DataTools.restore(
-                new DataTools.Restoring(file, data(restores), Optional.empty(), Optional.empty(), false),
+                new DataTools.RestoreOptions(file, data(restores), Optional.empty(), Optional.empty(), false),
                 Optional.of(data(restores - 1)));
         backup = Optional.empty();
         start();
         signIns.node()
-                .one
+                .testNode
                 .clock
-                .forward(Duration.between(signIns.node().one.clock.now(), now).plusSeconds(60));
+                .advance(Duration.between(signIns.node().testNode.clock.now(), now)
+                        .plusSeconds(60));
     }
 
     private void keep(JsonObject session, boolean isOfAdministrator) {

@@ -2,7 +2,7 @@ package dlsms.feature.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Level;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.util.List;

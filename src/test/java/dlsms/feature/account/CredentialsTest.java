@@ -1,25 +1,25 @@
 package dlsms.feature.account;
 
-import static dlsms.feature.account.SignIns.state;
+import static dlsms.feature.account.SignInClient.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.core.seat.MessageChoices;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.StaffRole;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.StaffRole;
+import dlsms.core.model.value.UserId;
 import dlsms.http.JsonCalls;
-import dlsms.http.LogWatch;
-import dlsms.http.OnOneNode;
+import dlsms.http.LogCapture;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Result;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.CreateReservationRequest;
 import java.time.Duration;
@@ -36,18 +36,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a credential never gains rights, and that issuing one is recorded. */
-class CredentialsTest extends OnOneNode {
+class CredentialsTest extends SingleNodeTestBase {
 
     private static final String ADMINISTRATOR = "{'staff_of':{'role':'ADMINISTRATOR'}}";
     private static final String OFFICE_KEY = "{'name':'office','staff_of':{'role':'ADMINISTRATOR'}}";
 
-    private SignIns signIns;
+    private SignInClient signIns;
     private JsonCalls staff;
     private JsonCalls administrator;
 
     @BeforeEach
     void addAdministrator() {
-        signIns = new SignIns(node);
+        signIns = new SignInClient(node);
         staff = signIns.staff();
         signIns.add("admin", ADMINISTRATOR);
         administrator = signIns.session("admin", "");
@@ -58,11 +58,11 @@ class CredentialsTest extends OnOneNode {
     }
 
     private String redeem(String id, String code) {
-        return signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.redemption(id, code));
+        return signIns.anybody().outcome("POST /v1/sessions:redeem", SignInClient.redemption(id, code));
     }
 
     private String importedCode(JsonCalls importer, String id) {
-        return importer.ok("POST /v1/users:import", SignIns.imported("student_id,name\n" + id + ",New\n"))
+        return importer.ok("POST /v1/users:import", SignInClient.imported("student_id,name\n" + id + ",New\n"))
                 .getAsJsonArray("new_accounts")
                 .get(0)
                 .getAsJsonObject()
@@ -90,21 +90,21 @@ class CredentialsTest extends OnOneNode {
         signIns.session("L1", "")
                 .ok(
                         "POST /v1/users/me:setPassword",
-                        "{'old_password':'%1$s','password':'%1$s'}".formatted(SignIns.PASSWORD));
+                        "{'old_password':'%1$s','password':'%1$s'}".formatted(SignInClient.PASSWORD));
         JsonCalls session = signIns.session("L1", "");
 
         promote("L1");
 
         assertThat(state(session)).isEqualTo("TOKEN_EXPIRED");
         assertThat(signIns.outcome("L1", "")).isEqualTo("CREDENTIALS_WRONG");
-        assertThat(redeem("L1", SignIns.code(staff, "L1"))).isEqualTo("OK");
+        assertThat(redeem("L1", SignInClient.code(staff, "L1"))).isEqualTo("OK");
     }
 
     @Test
     void promotionKeepsAPasswordThatOnlyItsOwnerKnows() {
         signIns.add("L1", "{}");
         JsonCalls session = signIns.session("L1", "");
-        SignIns.code(administrator, "L1");
+        SignInClient.code(administrator, "L1");
 
         promote("L1");
 
@@ -152,7 +152,7 @@ class CredentialsTest extends OnOneNode {
                 .isEqualTo("ACCOUNT_KIND_FIXED");
         assertThat(staff.outcome("PATCH /v1/users/1", "{'student_id':'api:other'}"))
                 .isEqualTo("ACCOUNT_KIND_FIXED");
-        assertThat(staff.outcome("POST /v1/users", SignIns.withPassword("api:other", ",'name':'Other'")))
+        assertThat(staff.outcome("POST /v1/users", SignInClient.withPassword("api:other", ",'name':'Other'")))
                 .isEqualTo("ACCOUNT_KIND_FIXED");
         assertThat(administrator.outcome("POST /v1/users/student:api:app:createCode", "{}"))
                 .isEqualTo("ACCOUNT_KIND_FIXED");
@@ -194,7 +194,7 @@ class CredentialsTest extends OnOneNode {
                 .map(key -> signIns.of(issuer.ok("POST /v1/apiKeys", key)))
                 .toList();
         staff.ok("POST /v1/users/student:L1:erase", "{}");
-        Instant start = node.one.clock.now().plus(Duration.ofHours(1));
+        Instant start = node.testNode.clock.now().plus(Duration.ofHours(1));
         String forAlice =
                 "{'seat_id':1,'user':'1','start_time':'%s','end_time':'%s'}".formatted(start, start.plusSeconds(3_600));
 
@@ -258,14 +258,14 @@ class CredentialsTest extends OnOneNode {
         own.ok("PATCH /v1/users/me", "{'student_id':'U1','name':'Una'}");
         staff.ok("PATCH /v1/users/student:U1", "{'staff_of':{}}");
         assertThat(key.outcome("POST /v1/users/student:U1:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
-        assertThat(redeem("U1", SignIns.code(staff, "U1"))).isEqualTo("OK");
+        assertThat(redeem("U1", SignInClient.code(staff, "U1"))).isEqualTo("OK");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void roleFromTheUniversityEndsAnEarlierCode(boolean isBlocked) {
         signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.empty()));
-        String code = SignIns.code(staff, "U1");
+        String code = SignInClient.code(staff, "U1");
         staff.ok("PATCH /v1/users/student:U1", "{'blocked':" + isBlocked + "}");
         var role = new Assignment(StaffRole.ADMINISTRATOR, List.of(), true);
 
@@ -280,7 +280,7 @@ class CredentialsTest extends OnOneNode {
         Map.of("{'email':'other@uni.example'}", "{'email':'s9@uni.example'}", ADMINISTRATOR, "{'staff_of':{}}")
                 .forEach((change, back) -> {
                     signIns.anybody().ok("POST /v1/users:requestPasswordReset", "{'student_id':'S9'}");
-                    String code = node.one.ownerMails.get("s9@uni.example");
+                    String code = node.testNode.ownerMails.get("s9@uni.example");
                     staff.ok("PATCH /v1/users/student:S9", change);
                     staff.ok("PATCH /v1/users/student:S9", back);
 
@@ -292,7 +292,7 @@ class CredentialsTest extends OnOneNode {
     void importDoesNotTakeTheCardOfAnAccountThatTheImporterMayNotChange() {
         signIns.add("L1", "{'role':'STAFF','card':'777'}");
 
-        administrator.outcome("POST /v1/users:import", SignIns.imported("student_id,name,card\nS9,New,777\n"));
+        administrator.outcome("POST /v1/users:import", SignInClient.imported("student_id,name,card\nS9,New,777\n"));
 
         assertThat(staff.get("/v1/users/student:L1").get("card").getAsString()).isEqualTo("777");
     }
@@ -300,7 +300,7 @@ class CredentialsTest extends OnOneNode {
     @Test
     void trialReservationNamesNobodyWhomTheDeskKnowsOnlyByNumber() {
         JsonCalls desk = JsonCalls.account(node, "desk", "{'staff_of':{'role':'DESK','all_branches':true}}");
-        Instant start = node.one.clock.now().plus(Duration.ofHours(1));
+        Instant start = node.testNode.clock.now().plus(Duration.ofHours(1));
         String trial = "{'seat_id':1,'validate_only':true,'start_time':'%s','end_time':'%s','user':'%%s'}"
                 .formatted(start, start.plusSeconds(3_600));
 
@@ -309,15 +309,15 @@ class CredentialsTest extends OnOneNode {
         assertThat(desk.ok("POST /v1/reservations", trial.formatted("student:S2021001"))
                         .toString())
                 .contains("Alice");
-        try (var log = new LogWatch()) {
+        try (var log = new LogCapture()) {
             desk.get("/v1/users?query=S2021001");
             log.await("event=person-looked-up", "user=1 by=" + desk.id());
             desk.outcome("POST /v1/waitlist", "{'branch':'Main Library','user':'2'}");
             log.await("event=person-looked-up", "user=2 by=" + desk.id());
             desk.outcome("GET /v1/users/student:nobody", "");
             log.await("event=person-looked-up", "user=0 by=" + desk.id());
-            try (var grpc = Loopback.beside(node.one)) {
-                var original = grpc.nobody().withToken(desk.token()).reservations();
+            try (var grpc = GrpcTestNode.forNode(node.testNode)) {
+                var original = grpc.anonymous().withToken(desk.token()).reservations();
                 RefusedCall.of(() -> original.createReservation(
                         CreateReservationRequest.newBuilder().setUserId(3).build()));
             }
@@ -351,7 +351,7 @@ class CredentialsTest extends OnOneNode {
 
     @Test
     void nodeLogsSignInsAndRefusedCalls() {
-        try (var log = new LogWatch()) {
+        try (var log = new LogCapture()) {
             signIns.session("admin", "").outcome("GET /v1/node", "");
 
             log.await("event=signed-in", "user=" + administrator.id() + " with=password");
@@ -366,60 +366,63 @@ class CredentialsTest extends OnOneNode {
     @Test
     void ownerIsEmailedAboutANewPasswordAndANewAddress() {
         signIns.add("S9", "{'email':'old@uni.example'}");
-        redeem("S9", SignIns.code(staff, "S9"));
-        assertThat(node.one.ownerMails.remove("old@uni.example")).isEqualTo("password-changed");
+        redeem("S9", SignInClient.code(staff, "S9"));
+        assertThat(node.testNode.ownerMails.remove("old@uni.example")).isEqualTo("password-changed");
 
         administrator.ok("PATCH /v1/users/student:S9", "{'email':'new@uni.example'}");
 
-        assertThat(node.one.ownerMails).containsOnly(Map.entry("old@uni.example", "address-changed"));
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("old@uni.example", "address-changed"));
     }
 
     @Test
     void firstPasswordIsAnnouncedOnceThePagesHaveReportedTheirLanguage() {
-        administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
-        redeem("S8", SignIns.code(staff, "S8"));
+        administrator.ok(
+                "POST /v1/users:import", SignInClient.imported("student_id,name,email\nS8,New,new@uni.example\n"));
+        redeem("S8", SignInClient.code(staff, "S8"));
         staff.ok("PATCH /v1/users/student:S8/messageSettings", "{'page_language':'de'}");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.one.ownerMails.isEmpty());
-        assertThat(node.one.ownerMails).containsOnly(Map.entry("new@uni.example", "password-set"));
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.testNode.ownerMails.isEmpty());
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("new@uni.example", "password-set"));
 
-        redeem("S8", SignIns.code(staff, "S8"));
-        assertThat(node.one.ownerMails).containsOnly(Map.entry("new@uni.example", "password-changed"));
+        redeem("S8", SignInClient.code(staff, "S8"));
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("new@uni.example", "password-changed"));
     }
 
     @Test
     void firstPasswordIsAnnouncedWithoutAVisitUnlessItsCodeCameByEmail() {
         administrator.ok(
                 "POST /v1/users:import",
-                SignIns.imported("student_id,name,email\nS7,Ann,ann@uni.example\nS8,Bob,bob@uni.example\n"));
+                SignInClient.imported("student_id,name,email\nS7,Ann,ann@uni.example\nS8,Bob,bob@uni.example\n"));
         signIns.anybody().ok("POST /v1/users:requestPasswordReset", "{'student_id':'S7'}");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.one.ownerMails.isEmpty());
-        assertThat(redeem("S7", node.one.ownerMails.remove("ann@uni.example"))).isEqualTo("OK");
-        redeem("S8", SignIns.code(staff, "S8"));
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !node.testNode.ownerMails.isEmpty());
+        assertThat(redeem("S7", node.testNode.ownerMails.remove("ann@uni.example")))
+                .isEqualTo("OK");
+        redeem("S8", SignInClient.code(staff, "S8"));
 
-        node.one.clock.forward(PasswordMails.LANGUAGE_WAIT_MAX);
+        node.testNode.clock.advance(PasswordMails.LANGUAGE_WAIT_MAX);
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> node.one.ownerMails.containsKey("bob@uni.example"));
-        assertThat(node.one.ownerMails).containsOnly(Map.entry("bob@uni.example", "password-set"));
+                .until(() -> node.testNode.ownerMails.containsKey("bob@uni.example"));
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("bob@uni.example", "password-set"));
     }
 
     @Test
     void waitingEmailAboutAFirstPasswordIsSentOnceWhenTheNodeStops() {
-        administrator.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS8,New,new@uni.example\n"));
-        redeem("S8", SignIns.code(staff, "S8"));
-        assertThat(node.one.ownerMails).isEmpty();
+        administrator.ok(
+                "POST /v1/users:import", SignInClient.imported("student_id,name,email\nS8,New,new@uni.example\n"));
+        redeem("S8", SignInClient.code(staff, "S8"));
+        assertThat(node.testNode.ownerMails).isEmpty();
 
-        node.access.accounts().sendWaitingMails();
-        assertThat(node.one.ownerMails.remove("new@uni.example")).isEqualTo("password-set");
-        node.access.accounts().sendWaitingMails();
-        assertThat(node.one.ownerMails).isEmpty();
+        node.access.accounts().sendPendingMails();
+        assertThat(node.testNode.ownerMails.remove("new@uni.example")).isEqualTo("password-set");
+        node.access.accounts().sendPendingMails();
+        assertThat(node.testNode.ownerMails).isEmpty();
     }
 
     @Test
     void emailAboutAPasswordFromStaffCannotBeTurnedOff() {
         administrator.ok("PATCH /v1/users/1", "{'messages':'account:none'}");
-        User alice = ((Result.Ok<User>) node.one
+        User alice = ((Result.Ok<User>) node.testNode
                         .gateway
                         .read(
                                 Call.bySystem("", Duration.ofMinutes(1)),
@@ -427,17 +430,19 @@ class CredentialsTest extends OnOneNode {
                         .join())
                 .value();
 
-        assertThat(MessageChoices.of(alice, PersonalNotice.Kind.BLOCKED)).isEmpty();
-        assertThat(MessageChoices.of(alice, PersonalNotice.Kind.PASSWORD_SET)).contains(MessageChannel.MAIL);
+        assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.BLOCKED))
+                .isEmpty();
+        assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.PASSWORD_SET))
+                .contains(MessageChannel.MAIL);
     }
 
     @Test
     void importedStudentGetsAFirstPasswordByEmailAddress() {
-        staff.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS9,New,s9@uni.example\n"));
+        staff.ok("POST /v1/users:import", SignInClient.imported("student_id,name,email\nS9,New,s9@uni.example\n"));
 
         signIns.anybody().ok("POST /v1/users:requestPasswordReset", "{'student_id':'S9@uni.example'}");
 
-        assertThat(redeem("s9@uni.example", node.one.ownerMails.get("s9@uni.example")))
+        assertThat(redeem("s9@uni.example", node.testNode.ownerMails.get("s9@uni.example")))
                 .isEqualTo("OK");
         assertThat(signIns.outcome("S9", "")).isEqualTo("OK");
     }

@@ -111,6 +111,6 @@ final class KerberosRealm implements AutoCloseable {
 
     @Override
     public void close() {
-        process.end("TERM");
+        process.stopWith("TERM");
     }
 }

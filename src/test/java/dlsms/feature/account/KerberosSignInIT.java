@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
-import dlsms.integration.auth.UniversityClaims;
-import dlsms.integration.ldap.CampusDirectory;
 import dlsms.integration.ldap.DirectorySettings;
-import dlsms.integration.ldap.LocalCounts;
+import dlsms.integration.ldap.FakeDirectory;
+import dlsms.integration.ldap.MemoryWrongPasswordCounter;
 import dlsms.integration.ldap.Slapd;
 import dlsms.integration.ldap.UniversityDirectory;
 import dlsms.net.gate.TrustedProxies;
@@ -36,17 +36,18 @@ class KerberosSignInIT {
     @TempDir
     private Path folder;
 
-    private Access.SignIn ways(Slapd directory) {
-        var search = new DirectorySettings.BySearch(Optional.of(CampusDirectory.SEARCHER), "(uid={})");
-        var attributes = UniversityClaims.parse(SignInProxy.USUAL_ATTRIBUTES, "--sso-attributes", "domain=EXAMPLE.ORG");
+    private Access.SignInConfig ways(Slapd directory) {
+        var search = new DirectorySettings.BySearch(Optional.of(FakeDirectory.SEARCHER), "(uid={})");
+        var attributes = ClaimMapping.parse(SignInProxy.DEFAULT_ATTRIBUTES, "--sso-attributes", "domain=EXAMPLE.ORG");
         var apache = new SignInProxy(
-                TrustedProxies.parse("127.0.0.1"), List.of(Apache.SECRET), attributes, Optional.empty());
-        return new Access.SignIn(
+                TrustedProxies.parse("127.0.0.1"), List.of(ApacheProxy.SECRET), attributes, Optional.empty());
+        return new Access.SignInConfig(
                 Optional.empty(),
-                Optional.of(new UniversityDirectory(directory.settings(search, Optional.empty()), new LocalCounts())),
+                Optional.of(new UniversityDirectory(
+                        directory.settings(search, Optional.empty()), new MemoryWrongPasswordCounter())),
                 Optional.empty(),
                 Optional.of(apache),
-                PasswordUse.STAFF,
+                PasswordSignInScope.STAFF,
                 false);
     }
 
@@ -55,7 +56,7 @@ class KerberosSignInIT {
         try (var directory = new Slapd(Files.createDirectory(folder.resolve("ldap")));
                 var realm = new KerberosRealm(Files.createDirectory(folder.resolve("kerberos")));
                 var node = WebNode.of(folder.resolve("node"), 0, ways(directory));
-                var apache = new Apache(FreePorts.address().getPort())) {
+                var apache = new ApacheProxy(FreePorts.address().getPort())) {
             directory.addPerson("s77");
             Path key = apache.folder.resolve("http.keytab");
             realm.addWebServer(key);
@@ -79,7 +80,7 @@ class KerberosSignInIT {
                 browser.press("button.main");
                 browser.await("[role=alert]", "Incorrect ID or password");
                 browser.picture(Librarian.PICTURES.resolve("student-sign-in-directory.png"));
-                browser.fill("input[name=password]", CampusDirectory.PASSWORD);
+                browser.fill("input[name=password]", FakeDirectory.PASSWORD);
                 browser.press("button.main");
                 browser.find("nav a[aria-current=page]");
                 assertThat(node.send(node.byStaff("/v1/users/student:s77")).body())

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.front.Nginx;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.UniversityClaims;
-import dlsms.integration.auth.UniversityClient;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.OidcClientConfig;
 import dlsms.process.FreePorts;
 import dlsms.tier.Tier;
 import java.net.URI;
@@ -32,7 +32,7 @@ class LargeIdTokenIT {
         assumeTrue(Nginx.isThere(), "no nginx here");
         int port = FreePorts.address().getPort();
         try (var nginx = Nginx.start(List.of(new Nginx.Ports(port, port)));
-                var campus = new StrictAccounts("http://127.0.0.1:" + nginx.httpPort() + "/sign-in/done");
+                var campus = new StrictOidcProvider("http://127.0.0.1:" + nginx.httpPort() + "/sign-in/done");
                 var node = WebNode.of(folder, port, client(campus))) {
             String site = "http://127.0.0.1:" + nginx.httpPort();
             var stored = new ArrayList<Integer>();
@@ -50,13 +50,13 @@ class LargeIdTokenIT {
         }
     }
 
-    private static UniversityClient client(StrictAccounts campus) {
-        return new UniversityClient(
+    private static OidcClientConfig client(StrictOidcProvider campus) {
+        return new OidcClientConfig(
                 campus.issuer(),
                 "dlsms",
-                Optional.of(StrictAccounts.SECRET),
-                UniversityClient.scopes(UniversityClient.USUAL_SCOPES),
-                UniversityClaims.parse("student_id=uid,name=displayName"),
+                Optional.of(StrictOidcProvider.SECRET),
+                OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                ClaimMapping.parse("student_id=uid,name=displayName"),
                 Optional.empty());
     }
 

@@ -2,15 +2,15 @@ package dlsms.feature.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.ResetCodes;
 import dlsms.service.Call;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PasswordResetTest extends OnOneNode {
+class PasswordResetTest extends SingleNodeTestBase {
 
     private static final String ID = "S2021001";
     private static final String EMAIL = "alice@uni.example";
@@ -54,7 +54,7 @@ class PasswordResetTest extends OnOneNode {
 
     private String newCode() {
         assertThat(request(ID)).isEqualTo("OK");
-        return Objects.requireNonNull(node.one.ownerMails.remove(EMAIL));
+        return Objects.requireNonNull(node.testNode.ownerMails.remove(EMAIL));
     }
 
     private String redeem(String id, String code) {
@@ -70,7 +70,7 @@ class PasswordResetTest extends OnOneNode {
     void codeWorksOnceAndOnlyItsUseEndsSessionsAndTheOldPassword() {
         var session = new JsonCalls(node, node.token(WebNode.ALICE, Role.STUDENT));
         String code = newCode();
-        node.one.clock.forward(ResetCodes.LIFETIME.minusMinutes(1));
+        node.testNode.clock.advance(ResetCodes.LIFETIME.minusMinutes(1));
         assertThat(signIn("password123")).isEqualTo("OK");
         session.get("/v1/users/me");
 
@@ -85,7 +85,7 @@ class PasswordResetTest extends OnOneNode {
     @Test
     void codeEndsWithTimeASignOutOrANewAddress() {
         for (Runnable end : List.<Runnable>of(
-                () -> node.one.clock.forward(Duration.ofMinutes(35)),
+                () -> node.testNode.clock.advance(Duration.ofMinutes(35)),
                 () -> staff.ok("POST /v1/users/1:signOut", "{}"),
                 () -> setEmail(ID, "other@uni.example"))) {
             String code = newCode();
@@ -107,7 +107,7 @@ class PasswordResetTest extends OnOneNode {
         for (String id : List.of(ID, "S2021002", "nobody")) {
             assertThat(Stream.generate(() -> request(id)).limit(4)).containsExactly("OK", "OK", "OK", "BUSY");
         }
-        assertThat(node.one.ownerMails).containsOnlyKeys(EMAIL);
+        assertThat(node.testNode.ownerMails).containsOnlyKeys(EMAIL);
         assertThat(request("x".repeat(65))).isEqualTo("BAD_TEXT");
         assertThat(IntStream.range(0, 30).mapToObj(each -> request("id" + each)))
                 .contains("BUSY");
@@ -117,9 +117,9 @@ class PasswordResetTest extends OnOneNode {
     void universityAccountsProgramsAndBouncedAddressesGetNoCode() {
         JsonCalls.student(node, "linked");
         for (String id : List.of("linked", "university")) {
-            var link = new SeatCommand.LinkPerson(
+            var link = new LibraryCommand.LinkPerson(
                     new ExternalIdentity("https://id.example", id), id, id, UserChange.NONE, "hash");
-            node.one
+            node.testNode
                     .gateway
                     .change(Call.bySystem("", Duration.ofMinutes(1)), link, User.class)
                     .join();
@@ -130,18 +130,18 @@ class PasswordResetTest extends OnOneNode {
             setEmail(id, EMAIL);
             assertThat(request(id)).isEqualTo("OK");
         }
-        assertThat(node.one.ownerMails).isEmpty();
+        assertThat(node.testNode.ownerMails).isEmpty();
     }
 
     @Test
     void studentsGetNoCodeIfTheyMayNotUsePasswords(@TempDir Path folder) throws IOException {
-        for (PasswordUse use : List.of(PasswordUse.STAFF, PasswordUse.NOBODY)) {
+        for (PasswordSignInScope use : List.of(PasswordSignInScope.STAFF, PasswordSignInScope.NOBODY)) {
             node.close();
             node = WebNode.of(
-                    folder.resolve(use.name()), 0, new Access.SignIn(Optional.empty(), Optional.empty(), use));
+                    folder.resolve(use.name()), 0, new Access.SignInConfig(Optional.empty(), Optional.empty(), use));
             giveAliceAnAddress();
             assertThat(request(ID)).isNotEqualTo("OK");
-            assertThat(node.one.ownerMails).isEmpty();
+            assertThat(node.testNode.ownerMails).isEmpty();
         }
     }
 
@@ -166,7 +166,7 @@ class PasswordResetTest extends OnOneNode {
     @Test
     void oldAddressIsWarnedWhenTheUserReplacesIt() {
         assertThat(confirm("new@uni.example", "")).isEqualTo("OK");
-        assertThat(node.one.ownerMails).containsExactly(Map.entry(EMAIL, "address-changed"));
+        assertThat(node.testNode.ownerMails).containsExactly(Map.entry(EMAIL, "address-changed"));
     }
 
     @Test
@@ -176,11 +176,11 @@ class PasswordResetTest extends OnOneNode {
         assertThat(confirm(other, "")).isEqualTo("OK");
         assertThat(confirm(other, "")).isEqualTo("OK");
         assertThat(request(ID)).isEqualTo("OK");
-        assertThat(node.one.ownerMails).doesNotContainKey(other);
+        assertThat(node.testNode.ownerMails).doesNotContainKey(other);
 
         assertThat(confirm(other, "password123")).isEqualTo("OK");
         assertThat(request(ID)).isEqualTo("OK");
-        assertThat(redeem(ID, node.one.ownerMails.get(other))).isEqualTo("OK");
+        assertThat(redeem(ID, node.testNode.ownerMails.get(other))).isEqualTo("OK");
     }
 
     @Test
@@ -196,7 +196,7 @@ class PasswordResetTest extends OnOneNode {
         staff.ok("PATCH /v1/users/1", "{'staff_of':{'all_branches':true,'role':'DESK'}}");
         assertThat(redeem(ID, code)).isEqualTo("CREDENTIALS_WRONG");
         assertThat(request(ID)).isEqualTo("OK");
-        assertThat(node.one.ownerMails).isEmpty();
+        assertThat(node.testNode.ownerMails).isEmpty();
     }
 
     private String confirm(String email, String password) {
@@ -205,6 +205,6 @@ class PasswordResetTest extends OnOneNode {
         return alice.outcome(
                 "POST /v1/users/me:confirmEmail",
                 "{'email':'%s','code':'%s','password':'%s'}"
-                        .formatted(email, node.one.emailCodes.get(email), password));
+                        .formatted(email, node.testNode.emailCodes.get(email), password));
     }
 }

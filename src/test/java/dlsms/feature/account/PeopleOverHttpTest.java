@@ -7,7 +7,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.integration.sheet.ValidCalendar;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -19,7 +19,7 @@ import java.util.Base64;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-class PeopleOverHttpTest extends OnOneNode {
+class PeopleOverHttpTest extends SingleNodeTestBase {
 
     @Test
     void changingAPasswordRequiresTheOldPassword() {
@@ -53,7 +53,7 @@ class PeopleOverHttpTest extends OnOneNode {
 
     @Test
     void calendarFeedListsTheUsersReservations() {
-        Instant start = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         String slot =
                 "{\"seat_id\":3,\"start_time\":\"" + start + "\",\"end_time\":\"" + start.plusSeconds(3_600) + "\"}";
         node.send(post(node.by(ALICE, "/v1/reservations"), slot));
@@ -72,7 +72,7 @@ class PeopleOverHttpTest extends OnOneNode {
                         "LOCATION:Main Library");
 
         ValidCalendar.of(calendar.body());
-        node.one.clock.forward(Duration.ofMinutes(1));
+        node.testNode.clock.advance(Duration.ofMinutes(1));
         assertThat(node.send(node.request(path)).body()).isEqualTo(calendar.body());
 
         // Calendar clients ignore an update unless its sequence number is higher.
@@ -163,7 +163,7 @@ class PeopleOverHttpTest extends OnOneNode {
         String token = json(node.send(post(node.by(BOB, "/v1/sessions"), session)))
                 .get("token")
                 .getAsString();
-        node.one.clock.forward(Duration.ofSeconds(2));
+        node.testNode.clock.advance(Duration.ofSeconds(2));
         String bearer = "Bearer " + token;
         assertThat(node.send(node.request("/v1/users/me").header("Authorization", bearer))
                         .statusCode())

@@ -3,14 +3,14 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.LogWatch;
+import dlsms.http.LogCapture;
 import dlsms.http.RawHttp;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
-import dlsms.integration.auth.UniversityClaims;
 import dlsms.net.gate.TrustedProxies;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class ProxySignInTest {
     @TempDir
     private Path folder;
 
-    private final LogWatch log = new LogWatch();
+    private final LogCapture log = new LogCapture();
     private WebNode node;
 
     private void start(String addresses) throws IOException {
@@ -50,15 +50,20 @@ class ProxySignInTest {
         node = WebNode.of(folder, 0, ways(addresses, signOut, false));
     }
 
-    private static Access.SignIn ways(String addresses, Optional<String> signOut, boolean isStrict) {
-        var claims = UniversityClaims.parse(
-                SignInProxy.USUAL_ATTRIBUTES,
+    private static Access.SignInConfig ways(String addresses, Optional<String> signOut, boolean isStrict) {
+        var claims = ClaimMapping.parse(
+                SignInProxy.DEFAULT_ATTRIBUTES,
                 "--sso-attributes",
                 "staff=eduPersonEntitlement:urn:mace:example.org:library;desk");
         var proxy =
                 new SignInProxy(TrustedProxies.parse(addresses), List.of("another-" + SECRET, SECRET), claims, signOut);
-        return new Access.SignIn(
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF, isStrict);
+        return new Access.SignInConfig(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(proxy),
+                PasswordSignInScope.STAFF,
+                isStrict);
     }
 
     @AfterEach
@@ -185,7 +190,7 @@ class ProxySignInTest {
 
     @Test
     void signOutAvoidsTheNewRouteWhileOldNodesMayRun() throws Exception {
-        node = new WebNode(OneNode.ofTheFirstLevel(folder), 0, ways("127.0.0.1", Optional.of("/logout?to="), false));
+        node = new WebNode(TestNode.atFirstLevel(folder), 0, ways("127.0.0.1", Optional.of("/logout?to="), false));
         var left = node.send(node.request("/sign-out").header("Cookie", "dlsms_sso=yes"));
         assertThat(left.headers().firstValue("Location")).contains("/logout?to=%2F");
     }

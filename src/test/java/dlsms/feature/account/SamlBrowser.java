@@ -26,10 +26,10 @@ final class SamlBrowser {
     Optional<String> providerSession = Optional.empty();
 
     private final HttpClient client;
-    private final Apache site;
+    private final ApacheProxy site;
     private final SamlProvider provider;
 
-    SamlBrowser(HttpClient client, Apache site, SamlProvider provider) {
+    SamlBrowser(HttpClient client, ApacheProxy site, SamlProvider provider) {
         this.client = client;
         this.site = site;
         this.provider = provider;

@@ -1,9 +1,9 @@
 package dlsms.feature.account;
 
 import dlsms.http.WebNode;
-import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
-import dlsms.integration.auth.UniversityClaims;
 import dlsms.net.gate.TrustedProxies;
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +24,7 @@ final class SamlSite implements AutoCloseable {
     private static final String MAKE_METADATA = "/usr/sbin/mellon_create_metadata";
 
     final WebNode node;
-    final Apache front;
+    final ApacheProxy front;
     private Optional<Shibd> daemon = Optional.empty();
 
     /** Apache's modules for SAML. */
@@ -44,23 +44,26 @@ final class SamlSite implements AutoCloseable {
      * @param provider the identity provider's entity ID
      * @param more additional entries of {@code --sso-attributes}
      */
-    SamlSite(Path folder, Module module, Apache front, URI provider, String... more) throws IOException {
-        var attributes = UniversityClaims.parse(
-                SignInProxy.USUAL_ATTRIBUTES,
+    SamlSite(Path folder, Module module, ApacheProxy front, URI provider, String... more) throws IOException {
+        var attributes = ClaimMapping.parse(
+                SignInProxy.DEFAULT_ATTRIBUTES,
                 "--sso-attributes",
                 Stream.concat(Stream.of("domain=example.org", "staff=eduPersonEntitlement:librarians"), Stream.of(more))
                         .collect(Collectors.joining(",")));
         var proxy = new SignInProxy(
-                TrustedProxies.parse("127.0.0.1"), List.of(Apache.SECRET), attributes, Optional.of(module.signOut));
+                TrustedProxies.parse("127.0.0.1"),
+                List.of(ApacheProxy.SECRET),
+                attributes,
+                Optional.of(module.signOut));
         node = WebNode.of(
                 folder,
                 0,
-                new Access.SignIn(
+                new Access.SignInConfig(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(proxy),
-                        PasswordUse.STAFF,
+                        PasswordSignInScope.STAFF,
                         false));
         String metadata = node.send(HttpRequest.newBuilder(URI.create(provider + "/protocol/saml/descriptor")))
                 .body();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.browser.Browser;
-import dlsms.core.seat.SecondFactor;
+import dlsms.core.model.SecondFactor;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
 import dlsms.process.Tool;
@@ -32,7 +32,7 @@ class SecondFactorIT {
     void codeWorksOnceAndGuessesAreCountedAcrossALeaderChange(@TempDir Path folder) throws IOException {
         assumeTrue(Browser.isThere(), "no browser here");
         assumeTrue(Files.isExecutable(Path.of(OATHTOOL)), "no oathtool here");
-        Path password = Files.writeString(folder.resolve("password"), SignIns.PASSWORD);
+        Path password = Files.writeString(folder.resolve("password"), SignInClient.PASSWORD);
         List<String> options =
                 List.of("--strict", "--first-staff=librarian", "--first-staff-password-file=" + password);
         try (var cluster = RealCluster.start("SecondFactorIT", 3, options);
@@ -87,7 +87,7 @@ class SecondFactorIT {
     private static void signIn(Browser browser, RealNode node) {
         browser.open(URI.create("http://127.0.0.1:" + node.httpPort() + "/staff"));
         browser.fill("input[name=student_id]", "librarian");
-        browser.fill("input[name=password]", SignIns.PASSWORD);
+        browser.fill("input[name=password]", SignInClient.PASSWORD);
         browser.press("form .main");
         browser.find(CODE);
     }

@@ -110,6 +110,6 @@ final class Shibd implements AutoCloseable {
 
     @Override
     public void close() {
-        process.end("TERM");
+        process.stopWith("TERM");
     }
 }

@@ -21,7 +21,7 @@ final class SignInTools {
 
     /** Returns whether Apache and the tools are available. Fails on CI if they are missing. */
     static boolean areThere() {
-        boolean areThere = Files.isExecutable(FOLDER.resolve("usr/sbin/shibd")) && Apache.isThere();
+        boolean areThere = Files.isExecutable(FOLDER.resolve("usr/sbin/shibd")) && ApacheProxy.isThere();
         if (!areThere && "true".equals(System.getenv("CI"))) {
             throw new AssertionError("bin/check --release must install Apache and unpack the tools");
         }

@@ -1,12 +1,12 @@
 package dlsms.feature.account;
 
-import static dlsms.feature.account.SignIns.state;
+import static dlsms.feature.account.SignInClient.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.EndedSessions;
-import dlsms.core.seat.RevokedSessions;
+import dlsms.core.model.EndedSessions;
+import dlsms.core.model.RevokedSessions;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,16 +16,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a session ends on the server, alone and for good. */
-class SignOutTest extends OnOneNode {
+class SignOutTest extends SingleNodeTestBase {
 
     private static final String STAYING = ",'stay_signed_in':true";
     private static final String DESK = "{'staff_of':{'role':'DESK','all_branches':true}}";
 
-    private SignIns signIns;
+    private SignInClient signIns;
 
     @BeforeEach
     void addStudent() {
-        signIns = new SignIns(node);
+        signIns = new SignInClient(node);
         signIns.add("S9", "{}");
     }
 
@@ -49,7 +49,7 @@ class SignOutTest extends OnOneNode {
             signOut(signIns.session("S9", ""));
         }
         assertThat(state(other)).isEqualTo("OK");
-        node.one.clock.forward(Duration.ofDays(29));
+        node.testNode.clock.advance(Duration.ofDays(29));
         signOut(signIns.session("S9", ""));
 
         assertThat(state(staying)).isEqualTo("TOKEN_EXPIRED");
@@ -72,7 +72,7 @@ class SignOutTest extends OnOneNode {
 
     @Test
     void sessionsBeyondTheLimitStayEnded() {
-        Instant first = node.one.clock.now();
+        Instant first = node.testNode.clock.now();
         RevokedSessions revoked = RevokedSessions.NONE;
         for (int number = 0; number <= RevokedSessions.SESSIONS_MAX; number++) {
             revoked = revoked.with(
@@ -80,7 +80,7 @@ class SignOutTest extends OnOneNode {
                     first);
         }
 
-        revoked = revoked.and(RevokedSessions.NONE, first.plusSeconds(20));
+        revoked = revoked.merge(RevokedSessions.NONE, first.plusSeconds(20));
 
         assertThat(revoked.sessions()).isEmpty();
         assertThat(revoked.contains(first, false, false)).isTrue();
@@ -89,7 +89,7 @@ class SignOutTest extends OnOneNode {
 
     @Test
     void keyOutlastsASignOutButNotARevocationInItsFirstSecond() {
-        node.one.clock.stopAt(node.one.clock.now().plusSeconds(1));
+        node.testNode.clock.stopAt(node.testNode.clock.now().plusSeconds(1));
         for (int round = 0; round < 2; round++) {
             JsonCalls key = signIns.of(signIns.staff().ok("POST /v1/apiKeys", "{'name':'app'}"));
             signOut(key);
@@ -104,7 +104,7 @@ class SignOutTest extends OnOneNode {
     @Test
     void sessionThatAPromotionEndedStaysEndedAfterTheDemotion() {
         JsonCalls staying = signIns.session("S9", STAYING);
-        node.one.clock.forward(Duration.ofDays(2));
+        node.testNode.clock.advance(Duration.ofDays(2));
         JsonCalls recent = signIns.session("S9", STAYING);
         change("S9", DESK);
         assertThat(state(staying)).isEqualTo("TOKEN_EXPIRED");
@@ -124,7 +124,7 @@ class SignOutTest extends OnOneNode {
 
     private List<String> cookies(String more) {
         return signIns.anybody()
-                .send("POST /v1/sessions", SignIns.withPassword("S9", more))
+                .send("POST /v1/sessions", SignInClient.withPassword("S9", more))
                 .headers()
                 .allValues("Set-Cookie");
     }

@@ -10,11 +10,11 @@ import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Policy;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.UserId;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.service.Call;
@@ -48,13 +48,13 @@ class StaffAccountEndsTest {
 
     private static WebNode node;
     private static Browser browser;
-    private static AccountUpkeep upkeep;
+    private static AccountMaintenance upkeep;
     private static Path list;
     private static Instant beforeFilling;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        upkeep = new AccountUpkeep(node.one.gateway);
+        upkeep = new AccountMaintenance(node.testNode.gateway);
         list = Files.writeString(
                 folder.resolve("all.csv"), "student_id\nS2021005\nS2021006\nS2021007\nS2021008\nS2021009\nS2021010\n");
         node.send(patch(node.byStaff("/v1/users/1"), "{\"email\":\"alice@uni.example\"}"));
@@ -75,17 +75,20 @@ class StaffAccountEndsTest {
     private static void awaitEnding(int expected) {
         await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).until(() -> {
             upkeep.startTasks();
-            return node.one
+            return node.testNode
                                     .gateway
-                                    .read(BY_SYSTEM, state -> state.accounts().ending())
+                                    .read(BY_SYSTEM, state -> state.accounts().expiringCount())
                                     .join()
                             instanceof Result.Ok<Integer>(Integer ending, var basis)
                     && ending == expected;
         });
     }
 
-    private static void propose(SeatCommand command) {
-        assertThat(node.one.gateway.propose(BY_SYSTEM, command, answer -> true).join())
+    private static void propose(LibraryCommand command) {
+        assertThat(node.testNode
+                        .gateway
+                        .propose(BY_SYSTEM, command, answer -> true)
+                        .join())
                 .isInstanceOf(Result.Ok.class);
     }
 
@@ -138,12 +141,12 @@ class StaffAccountEndsTest {
     }
 
     private static void fillTheCluster() {
-        beforeFilling = node.one.clock.now();
+        beforeFilling = node.testNode.clock.now();
         for (int from = 12; from <= USERS_MAX; from += 500) {
-            List<SeatCommand.UserRow> rows = IntStream.range(from, Math.min(from + 500, USERS_MAX + 1))
-                    .mapToObj(number -> new SeatCommand.UserRow("N" + number, UserChange.NONE, ""))
+            List<LibraryCommand.UserRow> rows = IntStream.range(from, Math.min(from + 500, USERS_MAX + 1))
+                    .mapToObj(number -> new LibraryCommand.UserRow("N" + number, UserChange.NONE, ""))
                     .toList();
-            propose(new SeatCommand.ImportUsers(rows, 1));
+            propose(new LibraryCommand.ImportUsers(rows, 1));
         }
         assertThat(figure("user_count")).isEqualTo(USERS_MAX);
     }
@@ -172,7 +175,8 @@ class StaffAccountEndsTest {
     @Order(4)
     @Tier.Release
     void signInKeepsAnAccountAndErasingUnusedAccountsFreesCapacity() {
-        String sits = "{\"user\":\"1\",\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
+        String sits =
+                "{\"user\":\"1\",\"end_time\":\"" + node.testNode.clock.now().plusSeconds(3_600) + "\"}";
         int past = json(node.send(post(node.byStaff("/v1/seats/1:sitDown"), sits)))
                 .get("id")
                 .getAsInt();
@@ -185,7 +189,7 @@ class StaffAccountEndsTest {
         assertThat(node.send(post(node.request("/v1/users:register"), newcomer)).body())
                 .contains("usersMax");
 
-        node.one.clock.forward(Duration.ofDays(31));
+        node.testNode.clock.advance(Duration.ofDays(31));
         awaitEnding(0);
         assertThat(figure("user_count")).isEqualTo(70_000);
 

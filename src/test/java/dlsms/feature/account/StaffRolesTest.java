@@ -121,7 +121,7 @@ class StaffRolesTest {
 
     private static void cancelReservations(String user, String branch, int count) {
         JsonObject seat = staff.ok("POST /v1/branches/" + branch + "/seats", "{'area':'Annex'}");
-        Instant start = node.one.clock.now().plus(1, ChronoUnit.DAYS);
+        Instant start = node.testNode.clock.now().plus(1, ChronoUnit.DAYS);
         String request = "{'user':'student:%s','seat_id':%s,'start_time':'%s','end_time':'%s'}"
                 .formatted(user, seat.get("id"), start, start.plusSeconds(3_600));
         for (int made = 0; made < count; made++) {
@@ -197,7 +197,7 @@ class StaffRolesTest {
     void liveStreamEndsWithItsSession(int seat, String action, String body) throws IOException {
         JsonCalls owner = student(node, "watcher" + seat);
         String user = "student:watcher" + seat;
-        Instant start = node.one.clock.now().plus(1, ChronoUnit.DAYS);
+        Instant start = node.testNode.clock.now().plus(1, ChronoUnit.DAYS);
         try (var stream = new BufferedReader(new InputStreamReader(
                 node.open(owner.request("/v1/branches/Main%20Library/live")).body(), StandardCharsets.UTF_8))) {
             assertThat(stream.lines().filter(line -> line.startsWith("data:")).findFirst())

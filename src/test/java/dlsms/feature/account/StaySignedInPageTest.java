@@ -31,7 +31,7 @@ class StaySignedInPageTest {
         for (int holidays = 0; holidays < 2; holidays++) {
             alice.open("/icon.svg");
             alice.browser.run("localStorage.clear()"); // as Safari does
-            alice.node.one.clock.forward(Duration.ofDays(20));
+            alice.node.testNode.clock.advance(Duration.ofDays(20));
             alice.open("/#me");
             alice.browser.find(".sign-out");
         }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests sessions that stay signed in, with cookies and with tokens. */
-class StaySignedInTest extends OnOneNode {
+class StaySignedInTest extends SingleNodeTestBase {
 
     private static final String SIGN_IN = "POST /v1/sessions";
     private static final String ALICE = "{'student_id':'S2021001','password':'password123'%s}";
@@ -96,7 +96,7 @@ class StaySignedInTest extends OnOneNode {
         assertEnded(token);
 
         pass(1);
-        var lagging = new Tokens(node.one.secrets(), node.one.clock::now);
+        var lagging = new Tokens(node.testNode.secrets(), node.testNode.clock::now);
         assertEnded(lagging.renew((TokenStatus.Valid) lagging.verify(token)).orElseThrow());
     }
 
@@ -105,7 +105,7 @@ class StaySignedInTest extends OnOneNode {
         var alice = new JsonCalls(node, signIn(STAY));
         pass(2);
         JsonCalls.staff(node).ok("PATCH /v1/users/1", "{'blocked':true}");
-        var start = node.one.clock.now();
+        var start = node.testNode.clock.now();
         String body = "{'seat_id':1,'start_time':'%s','end_time':'%s'}".formatted(start, start.plusSeconds(3_600));
         assertThat(alice.outcome("POST /v1/reservations", body)).isEqualTo("BLOCKED");
     }
@@ -131,7 +131,7 @@ class StaySignedInTest extends OnOneNode {
     @CsvSource({"7, 6", "0, 0"})
     void lowerLimitShortensExistingSessions(int limitDays, int validDays) {
         String token = signIn(STAY);
-        var restarted = new Tokens(node.one.secrets(), node.one.clock::now, Duration.ofDays(limitDays));
+        var restarted = new Tokens(node.testNode.secrets(), node.testNode.clock::now, Duration.ofDays(limitDays));
         pass(validDays);
         assertThat(restarted.verify(token)).isInstanceOf(TokenStatus.Valid.class);
         pass(1);
@@ -141,16 +141,16 @@ class StaySignedInTest extends OnOneNode {
     @Test
     void renewalMovesTheSessionToTheNewSecret() {
         byte[] fresh = new byte[Tokens.SECRET_BYTES_MIN];
-        var both = new Tokens(() -> List.of(fresh, node.one.secrets().get().getFirst()), node.one.clock::now);
+        var both = new Tokens(() -> List.of(fresh, node.testNode.secrets().get().getFirst()), node.testNode.clock::now);
         String renewed =
                 both.renew((TokenStatus.Valid) both.verify(signIn(STAY))).orElseThrow();
-        assertThat(new Tokens(() -> List.of(fresh), node.one.clock::now).verify(renewed))
+        assertThat(new Tokens(() -> List.of(fresh), node.testNode.clock::now).verify(renewed))
                 .isInstanceOf(TokenStatus.Valid.class);
     }
 
     @Test
     void nobodyStaysSignedInWhileOldNodesMayRun(@TempDir Path folder) throws Exception {
-        try (var upgrading = new WebNode(OneNode.ofTheFirstLevel(folder))) {
+        try (var upgrading = new WebNode(TestNode.atFirstLevel(folder))) {
             var calls = new JsonCalls(upgrading, "none");
             assertThat(calls.get("/v1/sessions:ways").get("stay_signed_in_days").getAsInt())
                     .isZero();
@@ -171,7 +171,7 @@ class StaySignedInTest extends OnOneNode {
     }
 
     private void pass(int days) {
-        node.one.clock.forward(Duration.ofDays(days));
+        node.testNode.clock.advance(Duration.ofDays(days));
     }
 
     private HttpResponse<String> visit(String path, String token) {

@@ -1,14 +1,14 @@
 package dlsms.feature.account;
 
-import static dlsms.feature.account.SignIns.state;
+import static dlsms.feature.account.SignInClient.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.SecondFactor;
+import dlsms.core.model.SecondFactor;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.StrictMode;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
 import java.io.IOException;
@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StrictInstallationTest {
 
     private WebNode node;
-    private SignIns signIns;
+    private SignInClient signIns;
     private final Map<String, String> secrets = new TreeMap<>();
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = WebNode.of(folder, 0, SignIns.STRICT);
-        signIns = new SignIns(node);
+        node = WebNode.of(folder, 0, SignInClient.STRICT);
+        signIns = new SignInClient(node);
         signIns.add("L1", "{'role':'STAFF','email':'l1@uni.example'}");
     }
 
@@ -44,7 +44,8 @@ class StrictInstallationTest {
     }
 
     private JsonCalls setUpApp(String id) {
-        JsonObject setup = signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignIns.withPassword(id, ""));
+        JsonObject setup =
+                signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignInClient.withPassword(id, ""));
         secrets.put(id, setup.get("secret").getAsString());
         return signIns.session(
                 id,
@@ -65,10 +66,11 @@ class StrictInstallationTest {
     void staffSignInOnlyWithACodeThatWorksOnce() {
         assertThat(signIns.outcome("L1", "")).isEqualTo("SECOND_FACTOR_MISSING");
         assertThat(state(setUpApp("L1"))).isEqualTo("OK");
-        assertThat(node.one.ownerMails).containsEntry("l1@uni.example", "second-factor-changed");
+        assertThat(node.testNode.ownerMails).containsEntry("l1@uni.example", "second-factor-changed");
 
         assertThat(signIns.outcome("L1", "")).isEqualTo("SECOND_FACTOR_NEEDED");
-        assertThat(signIns.anybody().outcome("POST /v1/sessions:beginSecondFactor", SignIns.withPassword("L1", "")))
+        assertThat(signIns.anybody()
+                        .outcome("POST /v1/sessions:beginSecondFactor", SignInClient.withPassword("L1", "")))
                 .isEqualTo("SECOND_FACTOR_EXISTS");
         String code = nextCode("L1");
         assertThat(signIns.outcome("L1", code)).isEqualTo("OK");
@@ -80,7 +82,7 @@ class StrictInstallationTest {
         signIns.add("S9", "{}");
         JsonCalls earlier = signIns.session("S9", "");
         setUpApp("S9");
-        String change = "{'old_password':'%s','password':'walrus pencil rarely nine'}".formatted(SignIns.PASSWORD);
+        String change = "{'old_password':'%s','password':'walrus pencil rarely nine'}".formatted(SignInClient.PASSWORD);
 
         assertThat(earlier.outcome("POST /v1/users/me:setPassword", change)).isEqualTo("TOKEN_EXPIRED");
     }
@@ -96,7 +98,7 @@ class StrictInstallationTest {
     @Test
     void repeatedRequestDoesNotUseACodeAgain() {
         setUpApp("L1");
-        String body = SignIns.withPassword("L1", nextCode("L1")).replace('\'', '"');
+        String body = SignInClient.withPassword("L1", nextCode("L1")).replace('\'', '"');
         var request = WebNode.post(node.request("/v1/sessions").header("Idempotency-Key", "same"), body);
 
         assertThat(node.send(request).statusCode()).isEqualTo(200);
@@ -107,14 +109,15 @@ class StrictInstallationTest {
     void guessesAreLimitedEvenIfTheyShareARequestId() {
         setUpApp("L1");
         for (int guess = 0; guess < SecondFactor.FAILURES_MAX; guess++) {
-            String body = SignIns.withPassword("L1", field("wrong" + guess)).replace('\'', '"');
+            String body =
+                    SignInClient.withPassword("L1", field("wrong" + guess)).replace('\'', '"');
             node.send(WebNode.post(node.request("/v1/sessions").header("Idempotency-Key", "same"), body));
         }
 
         assertThat(signIns.outcome("L1", nextCode("L1"))).isEqualTo("SECOND_FACTOR_LOCKED");
-        node.one.clock.forward(Duration.ofSeconds(30));
+        node.testNode.clock.advance(Duration.ofSeconds(30));
         assertThat(signIns.outcome("L1", field("wrong"))).isEqualTo("SECOND_FACTOR_WRONG");
-        node.one.clock.forward(Duration.ofMinutes(1));
+        node.testNode.clock.advance(Duration.ofMinutes(1));
         assertThat(signIns.outcome("L1", nextCode("L1"))).isEqualTo("SECOND_FACTOR_LOCKED");
         assertThat(signIns.outcome("L1", nextCode("L1"))).isEqualTo("OK");
     }
@@ -125,16 +128,16 @@ class StrictInstallationTest {
         JsonCalls earlier = signIns.session("S9", "");
         setUpApp("S9");
         assertThat(state(earlier)).isEqualTo("TOKEN_EXPIRED");
-        String code = ",'code':'" + SignIns.code(signIns.staff(), "S9") + "'";
+        String code = ",'code':'" + SignInClient.code(signIns.staff(), "S9") + "'";
 
         assertThat(signIns.anybody()
-                        .send("POST /auth/login", SignIns.withPassword("S9", ""))
+                        .send("POST /auth/login", SignInClient.withPassword("S9", ""))
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.withPassword("S9", code)))
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignInClient.withPassword("S9", code)))
                 .isEqualTo("SECOND_FACTOR_NEEDED");
         assertThat(signIns.anybody()
-                        .outcome("POST /v1/sessions:redeem", SignIns.withPassword("S9", code + nextCode("S9"))))
+                        .outcome("POST /v1/sessions:redeem", SignInClient.withPassword("S9", code + nextCode("S9"))))
                 .isEqualTo("OK");
     }
 
@@ -185,10 +188,10 @@ class StrictInstallationTest {
     @Test
     void signingOutWithAnExpiredTokenEndsItsRenewedCopy() {
         JsonCalls own = setUpApp("L1");
-        node.one.clock.forward(Duration.ofMinutes(20));
+        node.testNode.clock.advance(Duration.ofMinutes(20));
         String copy =
                 renewed("dlsms_session=" + own.token(), "/v1/sessions/current").orElseThrow();
-        node.one.clock.forward(Duration.ofMinutes(12));
+        node.testNode.clock.advance(Duration.ofMinutes(12));
 
         own.ok("DELETE /v1/sessions/current", "");
 
@@ -197,10 +200,11 @@ class StrictInstallationTest {
 
     @Test
     void repeatedSetUpNeedsTheNextCode() {
-        JsonObject setup = signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignIns.withPassword("L1", ""));
+        JsonObject setup =
+                signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignInClient.withPassword("L1", ""));
         secrets.put("L1", setup.get("secret").getAsString());
         String setupId = ",'second_factor_setup_id':'" + setup.get("setup_id").getAsString() + "'";
-        String body = SignIns.withPassword("L1", nextCode("L1") + setupId).replace('\'', '"');
+        String body = SignInClient.withPassword("L1", nextCode("L1") + setupId).replace('\'', '"');
         var request = WebNode.post(node.request("/v1/sessions").header("Idempotency-Key", "same"), body);
 
         assertThat(node.send(request).statusCode()).isEqualTo(200);
@@ -211,14 +215,14 @@ class StrictInstallationTest {
     @Test
     void sessionOfStaffEndsWhenIdleAlthoughItsPagePolls() {
         String cookie = "dlsms_session=" + setUpApp("L1").token();
-        node.one.clock.forward(Duration.ofMinutes(20));
+        node.testNode.clock.advance(Duration.ofMinutes(20));
         assertThat(renewed(cookie, "/v1/branches")).isEmpty();
         String next = renewed(cookie, "/v1/sessions/current").orElseThrow();
 
-        node.one.clock.forward(Duration.ofMinutes(20));
+        node.testNode.clock.advance(Duration.ofMinutes(20));
         assertThat(status(cookie)).isEqualTo(401);
         assertThat(status(next)).isEqualTo(200);
-        node.one.clock.forward(Duration.ofMinutes(11));
+        node.testNode.clock.advance(Duration.ofMinutes(11));
         assertThat(status(next)).isEqualTo(401);
     }
 
@@ -238,7 +242,7 @@ class StrictInstallationTest {
         JsonCalls session = setUpApp("L1");
         JsonCalls key = signIns.of(session.ok("POST /v1/apiKeys", "{'name':'app','role':'STAFF'}"));
 
-        node.one.clock.forward(StrictMode.RECENT_SIGN_IN.plusSeconds(1));
+        node.testNode.clock.advance(StrictMode.SIGN_IN_AGE_MAX.plusSeconds(1));
 
         Map.of(
                         "GET /v1/node/backup",
@@ -248,15 +252,15 @@ class StrictInstallationTest {
                         "POST /v1/deviceKeys",
                         "{'name':'gate','kind':'GATE','branch':'Main Library'}",
                         "POST /v1/users",
-                        SignIns.withPassword("L2", ",'name':'L2'"),
+                        SignInClient.withPassword("L2", ",'name':'L2'"),
                         "POST /v1/users/1:createCode",
                         "{}",
                         "POST /v1/users/1:setPassword",
-                        "{'password':'" + SignIns.PASSWORD + "'}",
+                        "{'password':'" + SignInClient.PASSWORD + "'}",
                         "POST /v1/users/1:removeSecondFactor",
                         "{}",
                         "POST /v1/users:import",
-                        SignIns.imported("student_id,name\nS9,New\n"),
+                        SignInClient.imported("student_id,name\nS9,New\n"),
                         "PATCH /v1/users/2",
                         "{'email':'other@uni.example'}",
                         "PATCH /v1/users/1",
@@ -274,13 +278,13 @@ class StrictInstallationTest {
         var request = AddStaffRequest.newBuilder()
                 .setStudentId("L2")
                 .setName("L2")
-                .setPassword(SignIns.PASSWORD)
+                .setPassword(SignInClient.PASSWORD)
                 .build();
-        node.one.clock.forward(StrictMode.RECENT_SIGN_IN.plusSeconds(1));
+        node.testNode.clock.advance(StrictMode.SIGN_IN_AGE_MAX.plusSeconds(1));
 
-        try (var grpc = Loopback.beside(node.one, SignIns.STRICT)) {
+        try (var grpc = GrpcTestNode.forNode(node.testNode, SignInClient.STRICT)) {
             assertThat(RefusedCall.of(() ->
-                                    grpc.nobody().withToken(token).operator().addStaff(request))
+                                    grpc.anonymous().withToken(token).operator().addStaff(request))
                             .reason())
                     .isEqualTo("SIGN_IN_AGAIN");
         }
@@ -297,20 +301,21 @@ class StrictInstallationTest {
 
     @Test
     void codesAreShortLived() {
-        String forOne = SignIns.code(signIns.staff(), "S2021001");
+        String forOne = SignInClient.code(signIns.staff(), "S2021001");
         String imported = signIns.staff()
-                .ok("POST /v1/users:import", SignIns.imported("student_id,name\nS9,New\n"))
+                .ok("POST /v1/users:import", SignInClient.imported("student_id,name\nS9,New\n"))
                 .getAsJsonArray("new_accounts")
                 .get(0)
                 .getAsJsonObject()
                 .get("code")
                 .getAsString();
 
-        node.one.clock.forward(Duration.ofDays(StrictMode.CODE_DAYS));
-        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.redemption("S2021001", forOne)))
+        node.testNode.clock.advance(Duration.ofDays(StrictMode.CODE_LIFETIME_DAYS));
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignInClient.redemption("S2021001", forOne)))
                 .isEqualTo("CREDENTIALS_WRONG");
-        node.one.clock.forward(Duration.ofDays(StrictMode.IMPORT_CODE_DAYS - StrictMode.CODE_DAYS));
-        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.redemption("S9", imported)))
+        node.testNode.clock.advance(
+                Duration.ofDays(StrictMode.IMPORT_CODE_LIFETIME_DAYS - StrictMode.CODE_LIFETIME_DAYS));
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignInClient.redemption("S9", imported)))
                 .isEqualTo("CREDENTIALS_WRONG");
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.feature.account;
 
-import static dlsms.feature.account.SignIns.state;
+import static dlsms.feature.account.SignInClient.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
@@ -26,13 +26,13 @@ class StrictPagesTest {
     private static final String CODE = "dialog [name=second_factor_code]";
 
     private WebNode node;
-    private SignIns signIns;
+    private SignInClient signIns;
     private Browser browser;
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = WebNode.of(folder, 0, SignIns.STRICT);
-        signIns = new SignIns(node);
+        node = WebNode.of(folder, 0, SignInClient.STRICT);
+        signIns = new SignInClient(node);
         signIns.add("S9", "{'name':'Sam Student'}");
         browser = new Browser(390, 780);
     }
@@ -46,7 +46,7 @@ class StrictPagesTest {
     private void signIn(String page, String id) {
         browser.open(node.uri(page));
         browser.fill("input[name=student_id]", id);
-        browser.fill("input[name=password]", SignIns.PASSWORD);
+        browser.fill("input[name=password]", SignInClient.PASSWORD);
         browser.press("form .main");
     }
 
@@ -64,7 +64,7 @@ class StrictPagesTest {
     }
 
     private void enterPassword() {
-        browser.fill("dialog [name=password]", SignIns.PASSWORD);
+        browser.fill("dialog [name=password]", SignInClient.PASSWORD);
         browser.press("dialog.credentials .main");
     }
 
@@ -119,7 +119,7 @@ class StrictPagesTest {
         String secret = setUpApp();
         browser.find("nav");
         JsonCalls key = signIns.of(copyOfCookie().ok("POST /v1/apiKeys", "{'name':'Campus app'}"));
-        node.one.clock.forward(StrictMode.RECENT_SIGN_IN);
+        node.testNode.clock.advance(StrictMode.SIGN_IN_AGE_MAX);
 
         browser.fill("input[type=search]", "Lena");
         browser.pressText("Lena Librarian");

@@ -3,14 +3,14 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class TermsOverHttpTest extends OnOneNode {
+class TermsOverHttpTest extends SingleNodeTestBase {
 
     private static final String SET = "POST /v1/terms:set";
 
@@ -19,7 +19,7 @@ class TermsOverHttpTest extends OnOneNode {
         JsonCalls staff = JsonCalls.staff(node);
         JsonCalls ann = JsonCalls.student(node, "ann");
         staff.ok(SET, "{'text':'Be quiet.'}");
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String wanted = "{'seat_id':1,'start_time':'%s','end_time':'%s'}".formatted(now, now.plusSeconds(3_600));
         assertThat(ann.outcome("POST /v1/reservations", wanted)).isEqualTo("TERMS_NOT_ACCEPTED");
         assertThat(ann.send("POST /reservations", wanted).body()).contains("terms of use first");

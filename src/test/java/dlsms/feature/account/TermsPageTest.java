@@ -102,7 +102,7 @@ class TermsPageTest {
                 .get("create_time")
                 .getAsString();
         publish("Keep quiet.");
-        alice.open(alice.node.link(WebNode.ALICE, ActionLink.Action.TAKE_SEAT, 1, Instant.parse(created)));
+        alice.open(alice.node.actionLink(WebNode.ALICE, ActionLink.Action.TAKE_SEAT, 1, Instant.parse(created)));
         browser.await(".state", "terms of use first");
         browser.find("a.main[href='/#mine']");
     }

@@ -11,8 +11,8 @@ import ch.qos.logback.core.read.ListAppender;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.UniversityClaims;
-import dlsms.integration.auth.UniversityClient;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.OidcClientConfig;
 import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
 import dlsms.tier.Tier;
@@ -57,15 +57,15 @@ class UniversitySignInIT {
     @BeforeAll
     static void start() throws IOException {
         campus = new Keycloak(folder.resolve("keycloak"), PORTS);
-        var claims = UniversityClaims.parse("group=groups,staff=groups:librarians");
+        var claims = ClaimMapping.parse("group=groups,staff=groups:librarians");
         node = WebNode.of(
                 folder.resolve("node"),
                 PORTS.get("@LIBRARY@"),
-                new UniversityClient(
+                new OidcClientConfig(
                         campus.issuer(),
                         "dlsms",
                         Optional.of(Keycloak.SECRET),
-                        UniversityClient.scopes(UniversityClient.USUAL_SCOPES),
+                        OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
                         claims,
                         Optional.empty()));
         campus.awaitReady();
@@ -289,7 +289,8 @@ class UniversitySignInIT {
     @EnumSource
     void samlSignInWorksThroughApache(SamlSite.Module module, @TempDir Path folder) throws IOException {
         assumeTrue(SignInTools.areThere(), "no Apache here");
-        try (var site = new SamlSite(folder, module, new Apache(PORTS.get("@" + module + "@")), campus.samlName())) {
+        try (var site =
+                new SamlSite(folder, module, new ApacheProxy(PORTS.get("@" + module + "@")), campus.samlName())) {
             browser.open(site.front.uri("/"));
             signIn("l8");
             browser.press("nav a.to-me");
@@ -318,7 +319,7 @@ class UniversitySignInIT {
     private static String forged(SamlSite site) {
         var request = HttpRequest.newBuilder(site.front.uri("/sign-in/proxy"))
                 .header("eduPersonPrincipalName", "l8")
-                .header("X-SSO-Secret", Apache.SECRET);
+                .header("X-SSO-Secret", ApacheProxy.SECRET);
         return location(site.node.send(request));
     }
 }

@@ -102,7 +102,7 @@ class AuditLogOverHttpTest {
     @Test
     void seatHistoryIsTheSameWithAndWithoutPostgres() {
         change("{\"blocked\":false}");
-        new SeatHistory(node, new LaneLibrary(node)::staff).assertApiResponses();
+        new SeatHistoryScenario(node, new LaneLibrary(node)::postAsStaff).assertApiResponses();
     }
 
     /** The audit log contains personal data of all users. */

@@ -7,10 +7,10 @@ import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.StateRecord;
-import dlsms.feature.loans.LoanStory;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.StateRecord;
+import dlsms.feature.loans.LoanScenario;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
@@ -39,12 +39,12 @@ class StaffHistoryTest {
 
     private static WebNode node;
     private static Browser browser;
-    private static SeatHistory history;
+    private static SeatHistoryScenario history;
     private static ZoneId zone;
 
     @BeforeAll
     static void start() throws Exception {
-        history = new SeatHistory(node, (path, body) -> byLena("POST", path, body));
+        history = new SeatHistoryScenario(node, (path, body) -> byLena("POST", path, body));
         byLena("PATCH", "/v1/branches/Lane", "{'name_de':'Gasse','name_zh':'小巷图书馆'}");
         byLena("PATCH", "/v1/seats/" + history.second, "{'power':true,'note':'<b>New</b> lamp'}");
         byLena(
@@ -105,7 +105,7 @@ class StaffHistoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"en", "de", "zh"})
     void everyEventRecordKindAndFieldHasATranslation(String language) {
-        Stream<String> events = Stream.of(SeatEvent.class.getPermittedSubclasses())
+        Stream<String> events = Stream.of(LibraryEvent.class.getPermittedSubclasses())
                 .flatMap(StaffHistoryTest::kinds)
                 .filter(kind ->
                         !List.of("Changed", "MessagesChanged", "TotalsAdded").contains(kind))
@@ -136,8 +136,8 @@ class StaffHistoryTest {
     void activityLogShowsLoansAndAllocationsAsSentences(@TempDir Path folder) throws Exception {
         String entries;
         try (var lending = WebNode.withSampleData(folder)) {
-            Instant start = lending.one.clock.now();
-            var story = new LoanStory(lending, () -> {});
+            Instant start = lending.testNode.clock.now();
+            var story = new LoanScenario(lending, () -> {});
             story.untilFrozen();
             story.drawAndMoveUp();
             story.lendDirectly();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.BackupPiece;
 import dlsms.wire.library.BackupRequest;
@@ -27,11 +27,11 @@ class BackupTest {
 
     private static final int MANY = 2_000;
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterAll
@@ -41,25 +41,25 @@ class BackupTest {
 
     @BeforeEach
     void awaitNoOpenBackups() {
-        await().until(() -> Loopback.Pieces.OPEN.get() == 0);
+        await().until(() -> GrpcTestNode.FakeBackup.OPEN_COUNT.get() == 0);
     }
 
     @Test
     void allChunksArriveAndTheSnapshotIsReleased() {
-        loopback.pieces.set(MANY);
+        loopback.backupPieces.set(MANY);
         long bytes = 0;
         for (Iterator<BackupPiece> pieces = backup(loopback.staff()); pieces.hasNext(); ) {
             bytes += pieces.next().getData().size();
         }
-        assertThat(bytes).isEqualTo((long) MANY * Loopback.Pieces.BYTES);
-        await().until(() -> Loopback.Pieces.OPEN.get() == 0);
+        assertThat(bytes).isEqualTo((long) MANY * GrpcTestNode.FakeBackup.BYTES);
+        await().until(() -> GrpcTestNode.FakeBackup.OPEN_COUNT.get() == 0);
     }
 
     @Test
     void stalledCallersUseLittleMemoryAndCancellingReleasesTheirSnapshots() {
-        loopback.pieces.set(MANY);
+        loopback.backupPieces.set(MANY);
         List<Context.CancellableContext> callers = new ArrayList<>();
-        for (int caller = 0; caller < Backups.UNDER_WAY_MAX; caller++) {
+        for (int caller = 0; caller < Backups.CONCURRENT_BACKUPS_MAX; caller++) {
             var context = Context.current().withCancellation();
             callers.add(context);
             context.run(() -> assertThat(backup(loopback.staff()).hasNext()).isTrue());
@@ -71,42 +71,43 @@ class BackupTest {
         assertThat(refusal.text()).contains("backupsMax");
 
         callers.forEach(context -> context.cancel(null));
-        await().until(() -> Loopback.Pieces.OPEN.get() == 0);
+        await().until(() -> GrpcTestNode.FakeBackup.OPEN_COUNT.get() == 0);
     }
 
     /** A leak here would permanently lose a backup permit and the disk space that the snapshot holds. */
     @Test
     void cancellingWhileTheSnapshotIsOpeningReleasesIt() throws Exception {
         var left = new CountDownLatch(1);
-        loopback.whileOpening.set(() -> Loopback.await(left));
+        loopback.onBackupOpen.set(() -> GrpcTestNode.await(left));
         var context = Context.current().withCancellation();
         Iterator<BackupPiece> pieces = context.call(() -> backup(loopback.staff()));
-        await().until(() -> Loopback.Pieces.OPEN.get() == 1);
+        await().until(() -> GrpcTestNode.FakeBackup.OPEN_COUNT.get() == 1);
         context.cancel(null);
         assertThat(RefusedCall.codeOf(pieces::hasNext)).isEqualTo(Status.Code.CANCELLED);
         await().until(() -> loopback.api.openStreams() == 0);
         left.countDown();
-        loopback.whileOpening.set(() -> {});
-        await().until(() -> Loopback.Pieces.OPEN.get() == 0);
+        loopback.onBackupOpen.set(() -> {});
+        await().until(() -> GrpcTestNode.FakeBackup.OPEN_COUNT.get() == 0);
     }
 
     @Test
     void studentsCannotDownloadABackup() {
-        assertThat(RefusedCall.of(() -> backup(loopback.student(Loopback.ALICE)).hasNext())
+        assertThat(RefusedCall.of(() ->
+                                backup(loopback.student(GrpcTestNode.ALICE)).hasNext())
                         .reason())
                 .isEqualTo("NOT_ALLOWED");
     }
 
     @Test
     void stoppingTheNodeAbortsTheBackup(@TempDir Path folder) {
-        try (var stopping = Loopback.withSampleData(folder)) {
-            stopping.pieces.set(MANY);
+        try (var stopping = GrpcTestNode.withSampleData(folder)) {
+            stopping.backupPieces.set(MANY);
             Iterator<BackupPiece> pieces = backup(stopping.staff());
             assertThat(pieces.hasNext()).isTrue();
 
             stopping.backups.close();
 
-            assertThat(Loopback.Pieces.OPEN).hasValue(0);
+            assertThat(GrpcTestNode.FakeBackup.OPEN_COUNT).hasValue(0);
             assertThat(RefusedCall.codeOf(() -> pieces.forEachRemaining(piece -> {})))
                     .isEqualTo(Status.Code.INTERNAL);
         }

@@ -2,19 +2,19 @@ package dlsms.feature.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.seats.Seats;
-import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.auth.FastPasswords;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BootstrapTest {
 
-    private static Optional<User> user(OneNode one, String studentId) {
+    private static Optional<User> user(TestNode one, String studentId) {
         return ok(one.gateway.read(CALL, state -> state.userByStudentId(studentId)));
     }
 
@@ -37,7 +37,7 @@ class BootstrapTest {
 
     @Test
     void sampleDataHasTheSpecifiedSeats() {
-        try (var one = OneNode.withSampleData(folder)) {
+        try (var one = TestNode.withSampleData(folder)) {
             List<Seat> seats = seats(one);
 
             assertThat(seats).hasSize(50);
@@ -54,12 +54,12 @@ class BootstrapTest {
 
     @Test
     void sampleUsersAreNumberedFromOne() {
-        try (var one = OneNode.withSampleData(folder)) {
+        try (var one = TestNode.withSampleData(folder)) {
             Optional<User> last = user(one, "S2021010");
 
             assertThat(last).map(User::id).contains(new UserId(10));
             assertThat(last).map(User::name).contains("Jack Wilson");
-            assertThat(last).map(User::staff).contains(false);
+            assertThat(last).map(User::isStaff).contains(false);
         }
     }
 
@@ -67,11 +67,11 @@ class BootstrapTest {
     void restartAddsNoFurtherSampleData() {
         long index;
         String cluster;
-        try (var one = OneNode.withSampleData(folder)) {
+        try (var one = TestNode.withSampleData(folder)) {
             index = one.gateway.appliedIndex();
             cluster = clusterId(one);
         }
-        try (var one = OneNode.withSampleData(folder)) {
+        try (var one = TestNode.withSampleData(folder)) {
             assertThat(seats(one)).hasSize(50);
             assertThat(clusterId(one)).isEqualTo(cluster);
             // The only new entry is the new leader's first entry.
@@ -82,14 +82,14 @@ class BootstrapTest {
     /** The sample students have a publicly known password. */
     @Test
     void libraryWithItsOwnSeatsOrUsersGetsNoSampleData(@TempDir Path other) {
-        try (var one = OneNode.wanting(folder, NONE)) {
-            ok(one.useCases.seats().add(CALL, new SeatCommand.AddSeat("Own", "Hall", true, true, false)));
+        try (var one = TestNode.withInitialData(folder, NONE)) {
+            ok(one.useCases.seats().add(CALL, new LibraryCommand.AddSeat("Own", "Hall", true, true, false)));
         }
-        try (var one = OneNode.wanting(other, NONE)) {
-            propose(one, new SeatCommand.Register("s77", "Ada", "$2b$12$hash", Role.STUDENT));
+        try (var one = TestNode.withInitialData(other, NONE)) {
+            propose(one, new LibraryCommand.Register("s77", "Ada", "$2b$12$hash", Role.STUDENT));
         }
         for (Path each : List.of(folder, other)) {
-            try (var one = OneNode.withSampleData(each)) {
+            try (var one = TestNode.withSampleData(each)) {
                 assertThat(seats(one)).hasSizeLessThan(2);
                 assertThat(user(one, "S2021001")).isEmpty();
             }
@@ -98,11 +98,11 @@ class BootstrapTest {
 
     @Test
     void erasedSampleUsersAreNotRecreated() {
-        try (var one = OneNode.withSampleData(folder)) {
+        try (var one = TestNode.withSampleData(folder)) {
             erase(one, 3);
             erase(one, 10);
         }
-        try (var one = OneNode.withSampleData(folder)) {
+        try (var one = TestNode.withSampleData(folder)) {
             assertThat(user(one, "S2021003")).isEmpty();
             assertThat(user(one, "S2021010")).isEmpty();
             int accounts = ok(one.gateway.read(CALL, state -> state.users().size()));
@@ -113,18 +113,18 @@ class BootstrapTest {
     /** The leader may crash after any command, and staff may make changes before the next leader continues. */
     @Test
     void newLeaderCompletesPartlyLoadedSampleData(@TempDir Path other) {
-        List<SampleData.Missing> all;
-        try (var one = OneNode.wanting(folder, NONE)) {
-            all = ok(one.gateway.read(CALL, state -> SampleData.missing(state, QuickPasswords.SAMPLE_HASH)));
+        List<SampleData.MissingRecord> all;
+        try (var one = TestNode.withInitialData(folder, NONE)) {
+            all = ok(one.gateway.read(CALL, state -> SampleData.findMissing(state, FastPasswords.SAMPLE_HASH)));
             all.subList(0, 7).forEach(each -> propose(one, each.command()));
         }
-        try (var one = OneNode.wanting(other, NONE)) {
+        try (var one = TestNode.withInitialData(other, NONE)) {
             all.subList(0, 54).forEach(each -> propose(one, each.command()));
-            propose(one, new SeatCommand.Register("boss", "First", "$2b$12$hash", Role.STAFF));
+            propose(one, new LibraryCommand.Register("boss", "First", "$2b$12$hash", Role.STAFF));
             erase(one, 2);
         }
         for (Path each : List.of(folder, other)) {
-            try (var one = OneNode.withSampleData(each)) {
+            try (var one = TestNode.withSampleData(each)) {
                 assertThat(seats(one)).hasSize(50);
                 assertThat(user(one, "S2021010")).isPresent();
                 assertThat(user(one, "S2021002").isPresent()).isEqualTo(each.equals(folder));
@@ -137,32 +137,33 @@ class BootstrapTest {
     void firstStaffAccountIsRecreatedAfterBeingErased() {
         var wanted = new Bootstrap.InitialData(
                 false, Optional.of(new Bootstrap.FirstStaff("desk", "Front Desk", "$2b$12$hash")));
-        try (var one = OneNode.wanting(folder, wanted)) {
+        try (var one = TestNode.withInitialData(folder, wanted)) {
             erase(one, 1);
         }
-        try (var one = OneNode.wanting(folder, wanted)) {
+        try (var one = TestNode.withInitialData(folder, wanted)) {
             assertThat(user(one, "desk")).map(User::id).contains(new UserId(2));
         }
     }
 
-    private static void erase(OneNode one, int user) {
-        propose(one, new SeatCommand.RaiseLevel(Level.ONE, 0)); // erasing requires level 1
-        propose(one, new SeatCommand.EraseUser(new UserId(user)));
+    private static void erase(TestNode one, int user) {
+        propose(one, new LibraryCommand.RaiseLevel(Level.ONE, 0)); // erasing requires level 1
+        propose(one, new LibraryCommand.EraseUser(new UserId(user)));
     }
 
-    private static void propose(OneNode one, SeatCommand command) {
-        assertThat(ok(one.gateway.propose(CALL, command, SeatAnswer::outcome))).isNotInstanceOf(Outcome.Rejected.class);
+    private static void propose(TestNode one, LibraryCommand command) {
+        assertThat(ok(one.gateway.propose(CALL, command, CommandAnswer::outcome)))
+                .isNotInstanceOf(Outcome.Rejected.class);
     }
 
     @Test
     void firstStaffAccountIsCreatedOnlyOnce() {
         var staff = new Bootstrap.FirstStaff("desk", "Front Desk", "$2b$12$hash");
         var wanted = new Bootstrap.InitialData(false, Optional.of(staff));
-        try (var one = OneNode.wanting(folder, wanted)) {
+        try (var one = TestNode.withInitialData(folder, wanted)) {
             assertThat(user(one, "desk"))
-                    .hasValueSatisfying(user -> assertThat(user.staff()).isTrue());
+                    .hasValueSatisfying(user -> assertThat(user.isStaff()).isTrue());
         }
-        try (var one = OneNode.wanting(folder, wanted)) {
+        try (var one = TestNode.withInitialData(folder, wanted)) {
             assertThat(user(one, "desk")).map(User::id).contains(new UserId(1));
         }
     }
@@ -174,14 +175,14 @@ class BootstrapTest {
         assertThat(area).filteredOn(Seat::monitor).hasSize(powerAndMonitor[1]);
     }
 
-    private static List<Seat> seats(OneNode one) {
+    private static List<Seat> seats(TestNode one) {
         var all = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
         return ok(one.useCases.seats().find(CALL, all, "", "")).stream()
                 .map(Seats.SeatView::seat)
                 .toList();
     }
 
-    private static String clusterId(OneNode one) {
+    private static String clusterId(TestNode one) {
         return ok(one.upkeep.cluster().status(CALL, false)).clusterId();
     }
 

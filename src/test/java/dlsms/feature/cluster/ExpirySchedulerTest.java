@@ -5,21 +5,21 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Policy;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.LibraryMachine;
+import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.MemoryLogStore;
-import dlsms.core.storage.MemorySeatRecords;
 import dlsms.core.storage.NewestLevel;
 import dlsms.engine.node.Deadline;
-import dlsms.engine.node.NoDisk;
+import dlsms.engine.node.NoOpDisk;
 import dlsms.engine.node.Node;
 import dlsms.engine.node.NodePorts;
 import dlsms.engine.node.NodeSettings;
@@ -30,8 +30,8 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftSettings;
+import dlsms.service.AdjustableClock;
 import dlsms.service.Gateway;
-import dlsms.service.MovableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,14 +49,14 @@ class ExpirySchedulerTest {
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");
 
-    private final MovableClock clock = new MovableClock();
-    private final SeatMachine machine =
-            new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT, MovableClock.NO_OUTAGES);
+    private final AdjustableClock clock = new AdjustableClock();
+    private final LibraryMachine machine =
+            new LibraryMachine(NewestLevel.in(new MemoryLibraryRecords()), Policy.DEFAULT, AdjustableClock.NO_OUTAGES);
     private final Outgoing sent = new Outgoing();
     private final Node node = Node.simulated(
             NodeSettings.of(
                     new RaftSettings(N1, new TreeSet<>(List.of(N1, N2, N3)), 40, 2, RaftSettings.Limits.DEFAULT)),
-            new NodePorts(new MemoryLogStore(), new NoDisk(), machine, sent, clock),
+            new NodePorts(new MemoryLogStore(), new NoOpDisk(), machine, sent, clock),
             new SplittableRandom(1));
     private final Gateway gateway = new Gateway(node, machine);
     private final ExpiryScheduler sweeper = new ExpiryScheduler(gateway);
@@ -89,13 +89,13 @@ class ExpirySchedulerTest {
         for (int i = 0; i < 5; i++) {
             node.advance();
         }
-        assertThat(node.leads()).as("as far as it knows").isTrue();
+        assertThat(node.isLeader()).as("as far as it knows").isTrue();
         assertThat(node.status().last().index()).isEqualTo(last);
 
         long term = node.status().term();
-        node.received(N2, new Message.Append(term + 1, node.status().last(), 0, List.of(), last, 0));
+        node.receive(N2, new Message.Append(term + 1, node.status().last(), 0, List.of(), last, 0));
         node.advance();
-        node.received(N2, new Message.ReadGranted(term + 1, 1, last));
+        node.receive(N2, new Message.ReadGranted(term + 1, 1, last));
         for (int i = 0; i < 5; i++) {
             node.advance();
         }
@@ -106,28 +106,28 @@ class ExpirySchedulerTest {
     private void createOverdueReservation() {
         elect();
         Instant now = clock.now();
-        propose(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
-        propose(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
-        propose(new SeatCommand.Reserve(
+        propose(new LibraryCommand.Register("S1", "Ann", "hash", Role.STUDENT));
+        propose(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
+        propose(new LibraryCommand.Reserve(
                 new UserId(1), new SeatId(1), new Slot(now.plusSeconds(60), now.plusSeconds(3_600))));
         assertThat(machine.nextDue()).isPresent();
-        clock.forward(Duration.ofMinutes(30));
+        clock.advance(Duration.ofMinutes(30));
     }
 
     private void elect() {
         await().until(() -> {
             node.advance();
             sent.asked()
-                    .forEach(asked -> node.received(
+                    .forEach(asked -> node.receive(
                             N2,
                             new Message.Vote(
                                     asked.term(), asked.reason() == Message.RequestVote.Reason.PRE_VOTE, true)));
-            return node.leads();
+            return node.isLeader();
         });
         confirm();
     }
 
-    private void propose(SeatCommand command) {
+    private void propose(LibraryCommand command) {
         var proposed = node.propose(
                 CommandCodec.encode(new Request("", Actor.SYSTEM, command)), Deadline.in(Duration.ofMinutes(1), clock));
         node.advance();
@@ -144,7 +144,7 @@ class ExpirySchedulerTest {
             long match = append.entries().isEmpty()
                     ? append.previous().index()
                     : append.entries().getLast().index();
-            node.received(N2, new Message.Appended(append.term(), match, append.round()));
+            node.receive(N2, new Message.Appended(append.term(), match, append.round()));
         });
         node.advance();
     }
@@ -187,6 +187,6 @@ class ExpirySchedulerTest {
         public void sendSnapshot(NodeId to) {}
 
         @Override
-        public void members(Membership membership) {}
+        public void updateMembers(Membership membership) {}
     }
 }

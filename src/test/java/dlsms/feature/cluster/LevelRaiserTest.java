@@ -3,15 +3,15 @@ package dlsms.feature.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.UpgradeHold;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.StateReport;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -27,12 +27,12 @@ class LevelRaiserTest {
     private Path folder;
 
     private final TreeMap<String, StateReport> reports = new TreeMap<>();
-    private OneNode node;
+    private TestNode node;
     private LevelRaiser raiser;
 
     @BeforeEach
     void start() {
-        node = OneNode.ofTheFirstLevel(folder);
+        node = TestNode.atFirstLevel(folder);
         raiser = new LevelRaiser(node.gateway, () -> reports);
     }
 
@@ -50,9 +50,9 @@ class LevelRaiserTest {
     }
 
     private void operation(String text) {
-        var command = new SeatCommand.Operation(text, "test");
+        var command = new LibraryCommand.Operation(text, "test");
         assertThat(node.gateway
-                        .propose(Call.bySystem("", Duration.ofSeconds(10)), command, SeatAnswer::outcome)
+                        .propose(Call.bySystem("", Duration.ofSeconds(10)), command, CommandAnswer::outcome)
                         .join())
                 .isInstanceOf(Result.Ok.class);
     }
@@ -106,7 +106,7 @@ class LevelRaiserTest {
 
     @Test
     void holdReportedOnlyByAnotherNodePreventsALevelRaise() {
-        node.node().reported(report(Level.NEWEST.number(), 0, 5, new UpgradeHold(2, true).encoded()));
+        node.node().onPeerReport(report(Level.NEWEST.number(), 0, 5, new UpgradeHold(2, true).encode()));
         pollFourTimes();
         assertThat(level()).isEqualTo(Level.ZERO);
         operation(UpgradeHold.RELEASE);

@@ -3,7 +3,7 @@ package dlsms.feature.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.service.grpc.Caller;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.ChangeMemberRequest;
 import dlsms.wire.library.ChangeMemberResponse;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the gRPC methods with which operators change members and retention. */
 class MembersTest {
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterAll
@@ -75,7 +75,7 @@ class MembersTest {
 
     @Test
     void studentsCannotUseOperatorMethods() {
-        Caller alice = loopback.student(Loopback.ALICE);
+        Caller alice = loopback.student(GrpcTestNode.ALICE);
         var remove = ChangeMemberRequest.newBuilder().setRemove("n1").build();
         assertThat(RefusedCall.of(() -> alice.operator().changeMember(remove)).code())
                 .isEqualTo(Code.PERMISSION_DENIED);

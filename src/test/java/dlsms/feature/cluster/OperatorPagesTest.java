@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.MessagingCommand;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.service.Call;
@@ -63,7 +63,7 @@ class OperatorPagesTest {
 
     @Test
     void fullStaffSeeTheProblemsOfTheLatestChecksOnEveryPageUntilTheyAreFixed() throws Exception {
-        var webhook = new Webhook("doors", "https://doors.example", "secret", node.one.gateway.now(), "410 Gone");
+        var webhook = new Webhook("doors", "https://doors.example", "secret", node.testNode.gateway.now(), "410 Gone");
         propose(new MessagingCommand.SetWebhook(webhook));
         Librarian.ask(node, node.byStaff("/v1/cluster/diagnosis"));
         Librarian.signIn(node, browser);
@@ -85,7 +85,7 @@ class OperatorPagesTest {
     }
 
     private void propose(MessagingCommand command) {
-        node.one
+        node.testNode
                 .gateway
                 .propose(Call.bySystem("", Duration.ofMinutes(1)), command, answer -> answer)
                 .join();

@@ -7,14 +7,14 @@ import static dlsms.http.WebNode.patch;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that operators may run the cluster, and otherwise have only a student's rights. */
-class OperatorsOverHttpTest extends OnOneNode {
+class OperatorsOverHttpTest extends SingleNodeTestBase {
 
     @BeforeEach
     void prepare() throws Exception {
@@ -64,7 +64,7 @@ class OperatorsOverHttpTest extends OnOneNode {
         assertThat(status(patch(asAlice("/v1/users/" + BOB), "{\"role\":\"STAFF\"}")))
                 .isEqualTo(403);
         assertThat(status(patch(asAlice("/v1/seats/1"), "{\"label\":\"A 1\"}"))).isEqualTo(403);
-        var start = node.one.clock.now().plus(Duration.ofHours(1));
+        var start = node.testNode.clock.now().plus(Duration.ofHours(1));
         String slot = "{\"user\":\"%s\",\"seat_id\":3,\"start_time\":\"" + start + "\",\"end_time\":\""
                 + start.plus(Duration.ofHours(1)) + "\"}";
         assertThat(status(post(asAlice("/v1/reservations"), slot.formatted(BOB))))

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Times;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Times;
+import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
 import dlsms.service.Failure;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,11 +35,11 @@ class OperatorsTest {
     @TempDir
     private Path folder;
 
-    private OneNode one;
+    private TestNode one;
 
     @BeforeEach
     void start() {
-        one = OneNode.withSampleData(folder.resolve("n1"));
+        one = TestNode.withSampleData(folder.resolve("n1"));
     }
 
     @AfterEach
@@ -51,8 +51,8 @@ class OperatorsTest {
         return one.upkeep.members();
     }
 
-    private Retentions retentions() {
-        return one.upkeep.retentions();
+    private RetentionSettings retentions() {
+        return one.upkeep.retention();
     }
 
     @Test
@@ -98,7 +98,7 @@ class OperatorsTest {
 
     @Test
     void nonLeaderRefusesMemberChanges() {
-        try (var lonely = OneNode.withoutQuorum(folder.resolve("lonely"))) {
+        try (var lonely = TestNode.withoutQuorum(folder.resolve("lonely"))) {
             assertThat(failure(lonely.upkeep.members().remove(by(STAFF), "n2"))).isEqualTo(new Failure.NotLeader(""));
             assertThat(ok(lonely.upkeep.members().list()).members()).hasSize(3);
         }
@@ -108,39 +108,40 @@ class OperatorsTest {
     void historyIsKeptUntilRetentionIsSetAndThenDeletedAutomatically() {
         ReservationId id = ok(reserve(60, 120)).id();
         ok(one.useCases.reservations().cancel(by(ALICE), id));
-        assertThat(ok(retentions().get(by(STAFF)))).isZero();
-        assertThat(ok(retentions().set(by(STAFF), 2))).isEqualTo(2);
-        assertThat(ok(retentions().get(by(STAFF)))).isEqualTo(2);
+        assertThat(ok(retentions().historyDays(by(STAFF)))).isZero();
+        assertThat(ok(retentions().setHistoryDays(by(STAFF), 2))).isEqualTo(2);
+        assertThat(ok(retentions().historyDays(by(STAFF)))).isEqualTo(2);
         assertThat(ok(one.upkeep.cluster().status(by(STAFF), false)).state().retentionDays())
                 .isEqualTo(2);
-        one.clock.forward(Duration.ofDays(3));
+        one.clock.advance(Duration.ofDays(3));
         await().until(() -> one.useCases.reservations().get(by(STAFF), id).join() instanceof Result.Failed);
         assertThat(failure(one.useCases.reservations().get(by(STAFF), id)))
                 .isEqualTo(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected()));
-        assertThat(ok(one.useCases.reservations().ofUser(by(STAFF), ALICE.user(), "", false)))
+        assertThat(ok(one.useCases.reservations().listForUser(by(STAFF), ALICE.user(), "", false)))
                 .isEmpty();
     }
 
     @Test
     void outOfRangeRetentionIsRefused() {
-        for (int days : List.of(-1, Retentions.DAYS_MAX + 1, Integer.MIN_VALUE)) {
-            assertThat(failure(retentions().set(by(STAFF), days)))
+        for (int days : List.of(-1, RetentionSettings.DAYS_MAX + 1, Integer.MIN_VALUE)) {
+            assertThat(failure(retentions().setHistoryDays(by(STAFF), days)))
                     .isInstanceOfSatisfying(
                             Failure.Invalid.class,
                             bad -> assertThat(bad.field()).isEqualTo("days"));
         }
-        assertThat(ok(retentions().set(by(STAFF), Retentions.DAYS_MAX))).isEqualTo(36_500);
-        assertThat(ok(retentions().set(by(STAFF), 0))).isZero();
+        assertThat(ok(retentions().setHistoryDays(by(STAFF), RetentionSettings.DAYS_MAX)))
+                .isEqualTo(36_500);
+        assertThat(ok(retentions().setHistoryDays(by(STAFF), 0))).isZero();
     }
 
     /** Nothing is undone, and the state's time stands still until the clock catches up. */
     @Test
     void backwardClockJumpDoesNotMoveStateTimeBack() {
-        one.clock.forward(Duration.ofHours(1));
+        one.clock.advance(Duration.ofHours(1));
         Reservation made = ok(reserve(1, 60));
         Instant seen = one.gateway.now();
-        one.clock.forward(Duration.ofHours(-2));
-        ok(one.upkeep.operations().submit(by(STAFF), "after the jump", ""));
+        one.clock.advance(Duration.ofHours(-2));
+        ok(one.upkeep.probe().submit(by(STAFF), "after the jump", ""));
         assertThat(one.gateway.now()).isAfterOrEqualTo(made.created());
         assertThat(one.gateway.now()).isBefore(seen.plus(Duration.ofMinutes(1)));
         ReservationId next = ok(reserve(180, 240)).id();
@@ -148,7 +149,7 @@ class OperatorsTest {
                         .reservation()
                         .created())
                 .isAfterOrEqualTo(made.created());
-        assertThat(one.node().leads()).isTrue();
+        assertThat(one.node().isLeader()).isTrue();
     }
 
     private CompletableFuture<Result<Reservation>> reserve(int fromMinute, int toMinute) {

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Role;
 import dlsms.feature.settings.TimeZones;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,11 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the settings that the leader maintains automatically: sample rules and time zone tables. */
 class SampleRulesTest {
 
-    private OneNode node;
+    private TestNode node;
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        node = OneNode.empty(folder);
+        node = TestNode.empty(folder);
     }
 
     @AfterEach
@@ -46,13 +46,13 @@ class SampleRulesTest {
         return Call.bySystem("", Duration.ofSeconds(20));
     }
 
-    private <T> T read(Function<SeatState, T> look) {
+    private <T> T read(Function<LibraryState, T> look) {
         return node.gateway.read(call(), look::apply).join() instanceof Result.Ok<T>(T found, var ignored)
                 ? found
                 : null;
     }
 
-    private void does(SeatCommand command) {
+    private void does(LibraryCommand command) {
         assertThat(node.gateway
                         .propose(call(), command, Outcome.class, outcome -> outcome)
                         .join())
@@ -66,7 +66,7 @@ class SampleRulesTest {
         boolean none = read(state -> state.rules().all().isEmpty());
         assertThat(none).isTrue();
 
-        does(new SeatCommand.Register(SampleData.FIRST_STUDENT_ID, "Alice", "hash", Role.STUDENT));
+        does(new LibraryCommand.Register(SampleData.FIRST_STUDENT_ID, "Alice", "hash", Role.STUDENT));
         await().until(() -> {
             rules.proposeMissing();
             return read(state -> !state.rules().all().isEmpty()
@@ -78,9 +78,9 @@ class SampleRulesTest {
     void outdatedTimeZoneTableIsRenewed() {
         var old = new ZoneOffsets(
                 "Europe/Berlin", "1999a", List.of(new ZoneOffsets.Change(Instant.EPOCH, 0)), Instant.EPOCH);
-        does(new SeatCommand.SetOpeningHours(
+        does(new LibraryCommand.SetOpeningHours(
                 Scope.ALL,
-                Optional.of(new SeatCommand.UsualHours(Optional.of(old), new TreeMap<>())),
+                Optional.of(new LibraryCommand.UsualHours(Optional.of(old), new TreeMap<>())),
                 new TreeMap<>(),
                 new TreeSet<>(),
                 false));
@@ -88,7 +88,8 @@ class SampleRulesTest {
         new TimeZones(node.gateway).renewIfDue();
         await().until(() -> !zone().equals(old));
         assertThat(zone())
-                .isEqualTo(TimeZones.table("europe/berlin", node.gateway.now()).orElseThrow());
+                .isEqualTo(TimeZones.offsetTable("europe/berlin", node.gateway.now())
+                        .orElseThrow());
         assertThat(zone().changes().size()).as("summer and winter, for years").isGreaterThan(10);
     }
 

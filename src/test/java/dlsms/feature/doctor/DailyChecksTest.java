@@ -2,8 +2,8 @@ package dlsms.feature.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.value.MessageChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,9 +97,9 @@ class DailyChecksTest {
     void onlyFindingsOfTwoDiagnosesInARowAreSent() {
         running.remove("n1");
         pass(DailyChecks.INTERVAL);
-        others.add(Topic.MESSAGES.problem("Something brief."));
+        others.add(CheckTopic.MESSAGES.problem("Something brief."));
         pass(DailyChecks.INTERVAL);
-        others.set(0, Topic.MESSAGES.problem("Something lasting."));
+        others.set(0, CheckTopic.MESSAGES.problem("Something lasting."));
         pass(TWO_DAYS);
         assertThat(emails).hasSize(2).noneMatch(email -> email.contains("brief"));
         assertThat(emails.getLast()).contains("lasting");
@@ -108,12 +108,12 @@ class DailyChecksTest {
     @Test
     void similarFindingsAboutDifferentThingsAreEachSent() {
         List<Finding> findings = List.of(
-                Topic.MESSAGES.problem("The webhook door1 is disabled. Add it again."),
-                Topic.MESSAGES.problem("The webhook door2 is disabled. Add it again."),
-                Topic.PROXIES.warning("All callers behind 10.0.0.1 share the limits of one address."),
-                Topic.PROXIES.warning("All callers behind 10.0.0.2 share the limits of one address."),
-                Topic.SIGN_IN.problem("The directory: its certificate expires soon"),
-                Topic.SIGN_IN.problem("The directory: it refuses the password"));
+                CheckTopic.MESSAGES.problem("The webhook door1 is disabled. Add it again."),
+                CheckTopic.MESSAGES.problem("The webhook door2 is disabled. Add it again."),
+                CheckTopic.PROXIES.warning("All callers behind 10.0.0.1 share the limits of one address."),
+                CheckTopic.PROXIES.warning("All callers behind 10.0.0.2 share the limits of one address."),
+                CheckTopic.SIGN_IN.problem("The directory: its certificate expires soon"),
+                CheckTopic.SIGN_IN.problem("The directory: it refuses the password"));
         for (Finding finding : findings) {
             others.add(finding);
             pass(Duration.ofDays(1).plus(MOMENT));
@@ -158,7 +158,7 @@ class DailyChecksTest {
         running.tailMap("n2").clear();
         pass(TWO_DAYS);
         mailFailure = Optional.of("the server is down");
-        others.add(Topic.SECURITY.warning("Something risky."));
+        others.add(CheckTopic.SECURITY.warning("Something risky."));
         pass(TWO_DAYS);
         mailFailure = Optional.empty();
         pass(Duration.ofHours(1).plus(MOMENT));
@@ -234,18 +234,18 @@ class DailyChecksTest {
             var byNode = new TreeMap<String, List<Finding>>();
             for (String each : NAMES) {
                 Finding disk = NodeFindings.disk("well", freeBytes.getOrDefault(each, 1L << 40));
-                byNode.put(each, List.of(running.containsKey(each) ? disk : Doctor.SILENT));
+                byNode.put(each, List.of(running.containsKey(each) ? disk : Doctor.NODE_UNREACHABLE));
             }
             var ofCluster = new ArrayList<>(others);
-            ofCluster.add(Topic.BACKUPS.ok("There is a backup."));
+            ofCluster.add(CheckTopic.BACKUPS.ok("There is a backup."));
             return Diagnosis.of(ofCluster, byNode);
         }
 
         @Override
-        public SortedMap<String, Health> peerRecords() {
+        public SortedMap<String, Health> peerHealth() {
             var records = new TreeMap<String, Health>();
-            running.forEach((peer, node) -> records.put(
-                    peer, DoctorMessages.decodeHealth(DoctorMessages.encodeHealth(node.history.current()))));
+            running.forEach((peer, node) ->
+                    records.put(peer, DoctorProtos.decodeHealth(DoctorProtos.encodeHealth(node.history.current()))));
             records.remove(name);
             return records;
         }
@@ -256,7 +256,7 @@ class DailyChecksTest {
         }
 
         @Override
-        public boolean allowsFile() {
+        public boolean allowsHealthFile() {
             return true;
         }
     }

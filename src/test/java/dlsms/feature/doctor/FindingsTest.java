@@ -5,9 +5,9 @@ import static dlsms.feature.doctor.Finding.Severity.PROBLEM;
 import static dlsms.feature.doctor.Finding.Severity.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Webhook;
-import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.engine.node.NodeView;
 import dlsms.integration.language.Translations;
 import dlsms.integration.projection.ProjectionState;
@@ -34,7 +34,7 @@ class FindingsTest {
 
     @Test
     void diskNeedsTwoFreeGibibytesAndWorkingWrites() {
-        assertThat(NodeFindings.disk("good", 2L << 30)).isEqualTo(Topic.DISK.ok("2 GiB are free."));
+        assertThat(NodeFindings.disk("good", 2L << 30)).isEqualTo(CheckTopic.DISK.ok("2 GiB are free."));
         assertThat(List.of(
                         NodeFindings.disk("good", (2L << 30) - 1),
                         NodeFindings.disk("full", 9L << 30),
@@ -92,15 +92,17 @@ class FindingsTest {
     @Test
     void repeatedRunsSignInAtAnotherServerOnlyOnce() {
         var attempts = new AtomicInteger();
-        var check = Check.remote(
-                Topic.EMAIL, "server", () -> List.of(Topic.EMAIL.problem("attempt " + attempts.incrementAndGet())));
+        var check = HealthCheck.remote(
+                CheckTopic.EMAIL,
+                "server",
+                () -> List.of(CheckTopic.EMAIL.problem("attempt " + attempts.incrementAndGet())));
         check.run().join();
-        assertThat(check.run().join()).containsExactly(Topic.EMAIL.problem("attempt 1"));
+        assertThat(check.run().join()).containsExactly(CheckTopic.EMAIL.problem("attempt 1"));
     }
 
     @Test
     void exceptionInACheckBecomesAProblem() {
-        var check = Check.local(Topic.DISK, () -> {
+        var check = HealthCheck.local(CheckTopic.DISK, () -> {
             throw new IOException("no such device");
         });
         assertThat(check.run().join()).singleElement().asString().contains("PROBLEM", "no such device");
@@ -110,13 +112,13 @@ class FindingsTest {
     void findingOfALaterReleaseIsKept() {
         var later = dlsms.wire.v1.Diagnosis.newBuilder();
         later.addFindingsBuilder().setTopic("memory").setSeverity("problem").setText("Low.");
-        assertThat(DoctorMessages.decode(later.build().toByteArray())).containsExactly(Topic.NODES.problem("Low."));
+        assertThat(DoctorProtos.decode(later.build().toByteArray())).containsExactly(CheckTopic.NODES.problem("Low."));
     }
 
     @ParameterizedTest
     @EnumSource
-    void topicHasASectionInTheManualAndANameOnThePage(Topic topic) throws IOException {
-        String[] link = (topic.manual() + "#").split("#", -1);
+    void topicHasASectionInTheManualAndANameOnThePage(CheckTopic topic) throws IOException {
+        String[] link = (topic.manualPath() + "#").split("#", -1);
         assertThat(Files.readString(Path.of(link[0]))).containsIgnoringCase("# " + link[1].replace('-', ' '));
         assertThat(Translations.bundled().choose("en").section("staff"))
                 .containsKey("doctor." + topic.name().replace('_', '-').toLowerCase(Locale.ROOT));

@@ -2,11 +2,11 @@ package dlsms.feature.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.IssuedKey;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.IssuedKey;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ class KeyFindingsTest {
 
     private static final Instant START = Instant.parse("2027-01-01T12:00:00Z");
     private static final User DOOR =
-            new User(new UserId(2), "api:Door", "Door", "", Role.STUDENT, START, AccountStanding.NEW);
+            new User(new UserId(2), "api:Door", "Door", "", Role.STUDENT, START, AccountDetails.NEW);
 
     @Test
     void aKeyIsReportedAMonthAheadAndIsAProblemInItsLastWeek() {
@@ -48,7 +48,7 @@ class KeyFindingsTest {
         assertThat(onDay(1).severity()).isEqualTo(Finding.Severity.WARNING);
         assertThat(onDay(1).text()).contains("without warning: api:Door.");
         assertThat(onDay(1, key(1, 365)).severity()).isEqualTo(Finding.Severity.OK);
-        User revoked = DOOR.with(DOOR.standing().signedOutAt(day(1)));
+        User revoked = DOOR.with(DOOR.details().signedOutAt(day(1)));
         assertThat(KeyFindings.of(List.of(revoked), day(1)).getFirst().severity())
                 .isEqualTo(Finding.Severity.OK);
     }

@@ -3,13 +3,15 @@ package dlsms.feature.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import dlsms.tier.Tier;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +30,11 @@ class ImportsTest {
     private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
     private static final int PEOPLE = Tier.repetitions(20_000);
 
-    private OneNode one;
+    private TestNode one;
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        one = OneNode.withSampleData(folder);
+        one = TestNode.withSampleData(folder);
     }
 
     @AfterEach
@@ -43,7 +45,7 @@ class ImportsTest {
     private ImportReport take(Imports.Kind kind, byte[] file, boolean previewOnly) {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var result = one.imports
-                .take(call, kind, new Upload(ByteString.copyFrom(file), ""), previewOnly)
+                .importFile(call, kind, new Upload(ByteString.copyFrom(file), ""), previewOnly)
                 .join();
         return ((Result.Ok<ImportReport>) result).value();
     }
@@ -58,7 +60,7 @@ class ImportsTest {
         assertThat(take(Imports.Kind.SEATS, bytes(list), false)
                         .changes()
                         .getFirst()
-                        .what())
+                        .details())
                 .isEqualTo("note:  → Cold, but near the door");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         byte[] file = ((Result.Ok<byte[]>)
@@ -78,7 +80,7 @@ class ImportsTest {
                 .hasSize(2);
 
         ImportReport done = take(Imports.Kind.SEATS, bytes(closed.formatted("1.3.2030 8:00", "2030-03-02")), false);
-        assertThat(done.changes().getFirst().what())
+        assertThat(done.changes().getFirst().details())
                 .isEqualTo("closed_from:  → 2030-03-01 08:00, closed_until:  → 2030-03-03 00:00,"
                         + " closed_reason:  → Painters" + ", closed_zone:  → UTC");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
@@ -111,7 +113,7 @@ class ImportsTest {
                                 .mapToObj(i -> List.of(
                                         "%07d".formatted(i), "Jörg Müller" + i, i == 7 ? "Master" : "bachelor")))
                 .toList();
-        ImportReport excel = take(Imports.Kind.PEOPLE, SheetWriter.xlsx("People", rows), false);
+        ImportReport excel = take(Imports.Kind.PEOPLE, SheetWriter.writeXlsx("People", rows), false);
         assertThat(excel.counts().changed()).isEqualTo(1);
         assertThat(excel.changes().getFirst())
                 .isEqualTo(
@@ -123,9 +125,9 @@ class ImportsTest {
         var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var upload = new Upload(ByteString.copyFromUtf8("id,name\nN1,Ann\nN2,Ben\n"), "");
         var first = (Result.Ok<ImportReport>)
-                one.imports.take(call, Imports.Kind.PEOPLE, upload, false).join();
+                one.imports.importFile(call, Imports.Kind.PEOPLE, upload, false).join();
         var second = (Result.Ok<ImportReport>)
-                one.imports.take(call, Imports.Kind.PEOPLE, upload, false).join();
+                one.imports.importFile(call, Imports.Kind.PEOPLE, upload, false).join();
         assertThat(first.value().codes()).hasSize(2);
         assertThat(second.value()).isEqualTo(first.value());
         assertThat(second.basis().replayed()).isTrue();
@@ -215,7 +217,7 @@ class ImportsTest {
                 .isEqualTo(2);
         ImportReport changed = take(Imports.Kind.SEATS, bytes(file.replace("nein", "ja")), false);
         assertThat(changed.counts().changed()).isEqualTo(1);
-        assertThat(changed.changes().getFirst().what()).isEqualTo("power: no → yes");
+        assertThat(changed.changes().getFirst().details()).isEqualTo("power: no → yes");
         assertThat(changed.changes().getFirst().row()).isEqualTo(3);
     }
 
@@ -246,8 +248,8 @@ class ImportsTest {
         assertThat(report.changes())
                 .extracting(ImportReport.Change::kind)
                 .containsExactly(ImportReport.Kind.ADDED, ImportReport.Kind.ADDED, ImportReport.Kind.MISSING);
-        assertThat(report.changes().get(0).what()).startsWith("a new area; ");
-        assertThat(report.changes().get(1).what()).startsWith("a new library; ");
+        assertThat(report.changes().get(0).details()).startsWith("a new area; ");
+        assertThat(report.changes().get(1).details()).startsWith("a new library; ");
         assertThat(report.changes().get(2).key()).contains("T-2");
     }
 

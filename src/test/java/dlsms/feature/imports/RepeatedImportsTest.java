@@ -3,19 +3,22 @@ package dlsms.feature.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.PartyCommand;
-import dlsms.core.seat.command.SeatChange;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.storage.Backup;
-import dlsms.core.storage.Restore;
+import dlsms.core.backup.Backup;
+import dlsms.core.backup.Restore;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.raft.NodeId;
-import dlsms.service.OneNode;
+import dlsms.feature.imports.reservations.ReservationImportFixture;
+import dlsms.feature.imports.reservations.ReservationImports;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.service.TestNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -78,7 +81,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
             assertThat(take(table.toString(), false).done()).isTrue();
             assertThat(stored().stream()
                             .map(each -> each.details().source().orElseThrow().id() + " " + each.seat() + " "
-                                    + each.slot().start() + each.status().blocks())
+                                    + each.slot().start() + each.status().occupiesSeat())
                             .sorted())
                     .containsExactlyElementsOf(expected);
             assertThat(take(table.toString(), false).counts().unchanged()).isEqualTo(1_200);
@@ -93,13 +96,14 @@ class RepeatedImportsTest extends ReservationImportFixture {
                 + row(2, -300, -240, "confirmed")
                 + row(3, -420, -360, "confirmed");
         take(table, false);
-        ok(propose(ALICE, new SeatCommand.Cancel(new ReservationId(1))));
+        ok(propose(ALICE, new LibraryCommand.Cancel(new ReservationId(1))));
         ok(propose(
-                ALICE, new SeatCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty())));
-        ok(propose(ALICE, new SeatCommand.ChangeEnd(new ReservationId(3), ago(-450))));
+                ALICE,
+                new LibraryCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty())));
+        ok(propose(ALICE, new LibraryCommand.ChangeEnd(new ReservationId(3), ago(-450))));
         List<Reservation> before = stored();
 
-        choices = new ReservationImports.Choices(false, true);
+        choices = new ReservationImports.Options(false, true);
         assertThat(take(table, false).review().leftOut()).isEqualTo(3);
         assertThat(stored()).isEqualTo(before);
     }
@@ -107,7 +111,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void correctionKeepsThePartySizeThatWasSetHere() {
         take(TITLES + row(1, -180, -120, "confirmed"), false);
-        ok(propose(STAFF, new PartyCommand.ChangeParty(new ReservationId(1), new PartyWish(3, List.of()))));
+        ok(propose(STAFF, new PartyCommand.ChangeParty(new ReservationId(1), new PartyRequest(3, List.of()))));
         String corrected = TITLES + row(1, -210, -120, "confirmed");
 
         assertThat(take(corrected, false).counts().changed()).isOne();
@@ -131,7 +135,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
         String newer = TITLES + "S2021002,1" + hours(1, 4) + ",confirmed";
 
         assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 0, 1, 0));
-        choices = new ReservationImports.Choices(false, true);
+        choices = new ReservationImports.Options(false, true);
         assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 0, 1, 0));
         assertThat(stored()).extracting(Reservation::user).containsExactly(new UserId(2));
     }
@@ -139,8 +143,8 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void reservationThatPassesAfterARehearsalIsNoNoShowAndCanBeCorrected() {
         take(TITLES + row(1, -180, -120, "confirmed"), false);
-        one.clock.forward(Duration.ofHours(4));
-        await().until(() -> ok(propose(STAFF, new SeatCommand.Tick())) != null
+        one.clock.advance(Duration.ofHours(4));
+        await().until(() -> ok(propose(STAFF, new LibraryCommand.Tick())) != null
                 && !stored().getFirst().status().isOpen());
         assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.COMPLETED);
 
@@ -151,7 +155,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void levelTwoTakesOnlyNamedHistoryWhichLevelThreeCanCorrect(@TempDir Path folder) {
         one.close();
-        one = OneNode.ofTheFirstLevel(folder);
+        one = TestNode.atFirstLevel(folder);
         one.raiseTo(Level.TWO);
         assertThat(take(TITLES + row(1, -180, -120, "confirmed") + "left,1" + hours(-9, -8) + ",used", false)
                         .problems())
@@ -182,7 +186,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void bookingsOutsideTheFilesPeriodAreNotMissing() {
         take(TITLES + row(1, -180, -120, "confirmed") + row(1, -3_060, -3_000, "confirmed"), false);
-        choices = new ReservationImports.Choices(false, true);
+        choices = new ReservationImports.Options(false, true);
         take(TITLES + "S2021002,1" + hours(24, 25) + ",confirmed", false);
         assertThat(stored()).hasSize(3);
     }
@@ -193,16 +197,20 @@ class RepeatedImportsTest extends ReservationImportFixture {
         take(table, false);
         ok(propose(
                 STAFF,
-                new SeatCommand.ChangeSeat(
-                        new SeatId(1), SeatChange.builder().maintenance(true).build(), SeatCommand.WhenReserved.MOVE)));
+                new LibraryCommand.ChangeSeat(
+                        new SeatId(1),
+                        SeatChange.builder().maintenance(true).build(),
+                        LibraryCommand.WhenReserved.MOVE)));
         ok(propose(
-                STAFF, new SeatCommand.Move(new ReservationId(2), new SeatId(30), Optional.empty(), Optional.empty())));
+                STAFF,
+                new LibraryCommand.Move(new ReservationId(2), new SeatId(30), Optional.empty(), Optional.empty())));
         assertThat(take(table + row(30, -200, -120, "confirmed"), false)
                         .review()
                         .leftOut())
                 .isEqualTo(2);
         ok(propose(
-                ALICE, new SeatCommand.Move(new ReservationId(3), new SeatId(6), Optional.empty(), Optional.empty())));
+                ALICE,
+                new LibraryCommand.Move(new ReservationId(3), new SeatId(6), Optional.empty(), Optional.empty())));
 
         assertThat(stored()).extracting(each -> each.details().noCheckIn()).containsExactly(true, true, true, false);
     }
@@ -210,7 +218,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void rowOfLevelTwoCanBeCorrectedUnlessItLooksLikeAWalkIn(@TempDir Path folder) {
         one.close();
-        one = OneNode.ofTheFirstLevel(folder);
+        one = TestNode.atFirstLevel(folder);
         one.raiseTo(Level.TWO);
         String table = """
                 student_id,number,start,end,created,checked_in
@@ -231,7 +239,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
         take(past + "b," + row(2, -180, -120, "confirmed") + "c," + row(3, -120, -60, "confirmed"), false);
         restoreInto(folder);
 
-        choices = new ReservationImports.Choices(false, true);
+        choices = new ReservationImports.Options(false, true);
         assertThat(take(past + "b," + row(4, -300, -240, "confirmed"), false).counts())
                 .isEqualTo(new ImportReport.Counts(0, 1, 1, 1, 0));
         assertThat(stored()).extracting(each -> each.seat().value()).containsExactly(1, 4);
@@ -247,6 +255,6 @@ class RepeatedImportsTest extends ReservationImportFixture {
         one.close();
         Restore.into(
                 new Restore.Target(folder, new NodeId("n1"), "", false), new ByteArrayInputStream(file.toByteArray()));
-        one = OneNode.withSampleData(folder);
+        one = TestNode.withSampleData(folder);
     }
 }

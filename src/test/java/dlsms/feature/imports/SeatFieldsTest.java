@@ -2,13 +2,15 @@ package dlsms.feature.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.NamedField;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.Library;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.SeatText;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.NamedField;
-import dlsms.core.seat.value.SeatId;
+import dlsms.feature.imports.table.ImportTable;
+import dlsms.feature.imports.table.SeatTable;
 import dlsms.wire.command.ChangeSeat;
 import dlsms.wire.command.SeatDetails;
 import dlsms.wire.v1.CreateSeatRequest;
@@ -48,7 +50,7 @@ class SeatFieldsTest {
     @ParameterizedTest
     @MethodSource("all")
     void seatSpreadsheetHasEverySeatField(String field) {
-        SeatState state = Library.open().state;
+        LibraryState state = Library.open().state;
         assertThat(new SeatTable().cells(state.seat(new SeatId(1)).orElseThrow(), state.calendars()))
                 .as("the columns of SeatTable")
                 .extracting(ImportTable.Cell::column)

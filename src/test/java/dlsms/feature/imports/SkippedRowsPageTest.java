@@ -59,7 +59,7 @@ class SkippedRowsPageTest {
     }
 
     private void importHistory(int rows) throws IOException {
-        var tables = new TableCalls(JsonCalls.staff(node));
+        var tables = new ImportExportClient(JsonCalls.staff(node));
         tables.take(
                 "seats",
                 "branch,area,label\n"
@@ -128,12 +128,12 @@ class SkippedRowsPageTest {
                 (SheetFile.Table) new SheetReader(List.of(id), id).read(Files.readAllBytes(skipped), Optional.empty());
         assertThat(table.lines())
                 .hasSize(odd)
-                .allMatch(line -> line.others().get("Note").equals(NOTE));
+                .allMatch(line -> line.unknownCells().get("Note").equals(NOTE));
         List<List<String>> rows =
                 new ArrayList<>(List.of(List.copyOf(table.titles().keySet())));
         table.lines()
                 .forEach(line -> rows.add(row(Integer.parseInt(line.cell(id).substring(1)), false)));
-        return SheetWriter.file(rows, true);
+        return SheetWriter.write(rows, true);
     }
 
     private void choose(String kind, Path file) {

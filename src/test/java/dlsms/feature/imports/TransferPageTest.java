@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.feature.imports.table.ImportReport;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
@@ -119,7 +120,7 @@ class TransferPageTest {
         choose("[data-kind=loans]", table + ",S1\n");
         confirm("loans", "1 new");
 
-        String moreThanAreListed = IntStream.range(0, ImportReport.SHOWN_MAX)
+        String moreThanAreListed = IntStream.range(0, ImportReport.LISTED_MAX)
                 .mapToObj("Oak,Basement,M%d,,\n"::formatted)
                 .collect(Collectors.joining());
         choose("[data-kind=loans]", table + ",S2\n" + moreThanAreListed);

@@ -5,7 +5,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.grpc.Gzip;

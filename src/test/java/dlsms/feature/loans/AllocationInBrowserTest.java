@@ -51,9 +51,9 @@ class AllocationInBrowserTest {
     private static Browser browser;
 
     private Language language;
-    private TermLibrary library;
-    private StaffAtLoans staff;
-    private StudentAtLoans student;
+    private AllocationFixture library;
+    private StaffLoansPage staff;
+    private StudentLoansPage student;
     private int allocation;
 
     @BeforeAll
@@ -77,9 +77,9 @@ class AllocationInBrowserTest {
     void allocationWorksInEachLanguage(Language spoken, @TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             language = spoken;
-            library = new TermLibrary(node);
-            staff = new StaffAtLoans(node, browser, library.desk(1));
-            student = new StudentAtLoans(node, browser);
+            library = new AllocationFixture(node);
+            staff = new StaffLoansPage(node, browser, library.desk(1));
+            student = new StudentLoansPage(node, browser);
             browser.open(node.uri("/icon.svg"));
             browser.ask("localStorage.clear(); localStorage.setItem('dlsms.language', arguments[0])", spoken.locale);
             staffAnnounce();
@@ -135,7 +135,7 @@ class AllocationInBrowserTest {
         picture("5-waiting");
         String ticket = student.fact("ticket");
         browser.press(".allocation .proof");
-        var draw = new AtDrawPage(browser);
+        var draw = new PublicDrawPage(browser);
         assertThat(draw.fateOf(ticket)).doesNotContain("L1", "L2");
         assertThat(draw.sha256()).isEqualTo(sha256).hasSize(64);
         assertThat(draw.number()).isEqualTo(number);

@@ -1,8 +1,8 @@
 package dlsms.feature.loans;
 
-import static dlsms.feature.loans.TermLibrary.NUMBER;
-import static dlsms.feature.loans.TermLibrary.objects;
-import static dlsms.http.LaneLibrary.said;
+import static dlsms.feature.loans.AllocationFixture.NUMBER;
+import static dlsms.feature.loans.AllocationFixture.objects;
+import static dlsms.http.LaneLibrary.resultOf;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.core.lot.DrawProgram;
 import dlsms.http.LaneLibrary;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,30 +26,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests allocations over HTTP, from the announcement to the last offer, and their public record. */
-class AllocationsOverHttpTest extends OnOneNode {
+class AllocationsOverHttpTest extends SingleNodeTestBase {
 
     private static final int CHARLIE = 3;
 
-    private TermLibrary term;
+    private AllocationFixture term;
     private List<Integer> lockers;
     private String allocation;
 
     @BeforeEach
     void announce() {
-        term = new TermLibrary(node);
+        term = new AllocationFixture(node);
         lockers = term.lockers("L01-L02");
         allocation = term.announce(lockers);
     }
 
     private void allApply() {
         Stream.of(ALICE, BOB, CHARLIE)
-                .forEach(student -> assertThat(said(term.apply(student, allocation, lockers)))
+                .forEach(student -> assertThat(resultOf(term.apply(student, allocation, lockers)))
                         .isEqualTo("APPLIED"));
     }
 
     private String has(int student) {
         JsonObject application = term.application(student);
-        return said(application)
+        return resultOf(application)
                 + (application.has("place")
                         ? " "
                                 + application
@@ -99,13 +99,14 @@ class AllocationsOverHttpTest extends OnOneNode {
         term.later(Duration.ofDays(2));
         assertThat(term.anybodyReads(allocation + "/draw").get("list").getAsString())
                 .contains("ticket " + ticket + " 1 1 2\n");
-        assertThat(said(term.staffReads(allocation + "/applications"))).isEqualTo("NOT_DRAWN_YET");
+        assertThat(resultOf(term.staffReads(allocation + "/applications"))).isEqualTo("NOT_DRAWN_YET");
         assertThat(objects(term.staffReads("/v1/users/1/applications"), "applications"))
                 .isEmpty();
         assertThat(term.staffReads("/v1/auditEntries").toString())
                 .contains("ApplicationListed")
                 .doesNotContain(ticket);
-        assertThat(said(term.byDesk(1, allocation + ":removeTicket", "{'ticket':'%s','reason':'x'}".formatted(ticket))))
+        assertThat(resultOf(
+                        term.byDesk(1, allocation + ":removeTicket", "{'ticket':'%s','reason':'x'}".formatted(ticket))))
                 .isEqualTo("NOT_DRAWN_YET");
 
         term.byDesk(1, allocation + ":enterNumber", "{'number':'%s'}".formatted(NUMBER));
@@ -125,7 +126,7 @@ class AllocationsOverHttpTest extends OnOneNode {
         assertThat(objects(first, "applications")).hasSize(2);
         assertThat(objects(rest, "applications"))
                 .singleElement()
-                .extracting(LaneLibrary::said)
+                .extracting(LaneLibrary::resultOf)
                 .isEqualTo("WAITING");
         assertThat(objects(term.staffReads(allocation + "/applications?query=alice"), "applications"))
                 .hasSize(1);
@@ -138,7 +139,7 @@ class AllocationsOverHttpTest extends OnOneNode {
         assertThat(node.send(request).body())
                 .contains("APPLIED")
                 .isEqualTo(node.send(request).body());
-        assertThat(said(term.by(ALICE, allocation + ":withdraw", "{}"))).isEqualTo("WITHDRAWN");
+        assertThat(resultOf(term.by(ALICE, allocation + ":withdraw", "{}"))).isEqualTo("WITHDRAWN");
     }
 
     @Test
@@ -150,7 +151,8 @@ class AllocationsOverHttpTest extends OnOneNode {
                 fine.replace("'count':6", "'count':2"),
                 "substitute.count",
                 fine.replaceFirst(
-                        "(1000','time':')[^']*", "$1" + node.one.clock.now().plusSeconds(90_000)),
+                        "(1000','time':')[^']*",
+                        "$1" + node.testNode.clock.now().plusSeconds(90_000)),
                 "24 hours after apply_until_time",
                 fine.replaceFirst("'last_day':'[0-9]{4}", "'last_day':'2999"),
                 "at most 731 days",
@@ -179,7 +181,7 @@ class AllocationsOverHttpTest extends OnOneNode {
     @Test
     void staffLendAPlaceAndFindItsOverdueKey() {
         int carrel = term.lockers("L01-L03").getLast();
-        LocalDate today = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
         String lend = "{'place_id':%d,'user':'student:S2021001','first_day':'%s','last_day':'%s','extension_days':5}";
         String loan = "/v1/loans/"
                 + term.staff("/v1/loans", lend.formatted(carrel, today.minusDays(1), today.plusDays(10)))
@@ -192,7 +194,7 @@ class AllocationsOverHttpTest extends OnOneNode {
                         .toString())
                 .contains("never stored");
         term.staff(loan + ":handOver", "{'key':'K 3'}");
-        assertThat(said(term.by(BOB, loan + ":extend", "{}"))).isEqualTo("NOT_ALLOWED");
+        assertThat(resultOf(term.by(BOB, loan + ":extend", "{}"))).isEqualTo("NOT_ALLOWED");
         assertThat(term.by(ALICE, loan + ":extend", "{}").get("last_day").getAsString())
                 .isEqualTo(today.plusDays(15).toString());
         assertThat(loans("filter=OVERDUE")).isEmpty();
@@ -202,11 +204,11 @@ class AllocationsOverHttpTest extends OnOneNode {
         term.staff(loan + ":takeBack", "{}");
         assertThat(loans("")).isEmpty();
         assertThat(term.loan(ALICE).toString()).contains("OVER", "RETURNED");
-        assertThat(said(WebNode.json(node.send(node.by(BOB, "/v1/users/1/loans")))))
+        assertThat(resultOf(WebNode.json(node.send(node.by(BOB, "/v1/users/1/loans")))))
                 .isEqualTo("NOT_ALLOWED");
     }
 
     private List<JsonObject> loans(String query) {
-        return objects(term.staffReads(TermLibrary.AT_BRANCH + "/loans?" + query), "loans");
+        return objects(term.staffReads(AllocationFixture.AT_BRANCH + "/loans?" + query), "loans");
     }
 }

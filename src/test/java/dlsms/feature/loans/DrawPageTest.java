@@ -1,14 +1,14 @@
 package dlsms.feature.loans;
 
-import static dlsms.feature.loans.TermLibrary.objects;
+import static dlsms.feature.loans.AllocationFixture.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.core.lot.DrawProgram;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.Role;
 import dlsms.engine.hash.Sha256;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows an allocation on its public page without signing in, and checks that the page detects forged records. */
 @NeedsBrowser
 @Tier.Release
-class DrawPageTest extends OnOneNode {
+class DrawPageTest extends SingleNodeTestBase {
 
     private static final int APPLICANTS = 24;
     private static final String LOTTO = "3-9-17-21-40-44";
@@ -69,14 +69,14 @@ class DrawPageTest extends OnOneNode {
             new Forgery("draw.changes.pop()", "but this page shows L", "rounds"));
 
     private final Map<String, Integer> owners = new HashMap<>();
-    private TermLibrary term;
+    private AllocationFixture term;
     private Browser browser;
     private List<Integer> lockers;
     private String allocation;
 
     @Test
     void anonymousVisitorCanFollowAndVerifyAnAllocation(@TempDir Path folder) throws Exception {
-        term = new TermLibrary(node);
+        term = new AllocationFixture(node);
         lockers = term.lockers("L01-L08");
         String more = ",'note':'Keys <b>at</b> the desk. Grüße, 你好','weights':[{'group':'PhD','weight':3}]";
         allocation = "/v1/allocations/"
@@ -117,14 +117,14 @@ class DrawPageTest extends OnOneNode {
         browser.press(".back");
         browser.await(".allocations", "Applications are open");
         browser.press(".allocations a");
-        assertThat(new AtDrawPage(browser).stage()).isEqualTo("OPEN");
+        assertThat(new PublicDrawPage(browser).stage()).isEqualTo("OPEN");
         assertThat(browser.text()).contains("Keys <b>at</b> the desk", "PhD: 3", "Round 1000 (beacon.example.org)");
 
         term.later(Duration.ofDays(1));
         term.later(Duration.ofDays(1));
-        term.byDesk(1, allocation + ":enterNumber", "{'number':'%s'}".formatted(TermLibrary.NUMBER));
+        term.byDesk(1, allocation + ":enterNumber", "{'number':'%s'}".formatted(AllocationFixture.NUMBER));
         term.byDesk(2, allocation + ":enterNumber", "{'number':'%s'}".formatted("ab".repeat(32)));
-        AtDrawPage page = open("");
+        PublicDrawPage page = open("");
         assertThat(page.tickets()).hasSize(20).isSorted();
         assertThat(page.differences()).isEmpty();
         assertThat(browser.text())
@@ -165,7 +165,7 @@ class DrawPageTest extends OnOneNode {
         assertThat(draw.get("rounds").getAsInt()).isGreaterThanOrEqualTo(4);
         List<String> order =
                 objects(draw, "tickets").stream().map(DrawPageTest::code).toList();
-        AtDrawPage page = open("#" + order.getLast());
+        PublicDrawPage page = open("#" + order.getLast());
         assertThat(page.fateOf(order.getLast())).isEqualTo("On the waitlist");
         assertThat(page.tickets()).isEqualTo(order.subList(20, APPLICANTS));
         browser.pressText("Tickets");
@@ -184,7 +184,7 @@ class DrawPageTest extends OnOneNode {
         assertThat(page.number()).isEqualTo(LOTTO);
         assertThat(page.agreesWithNumber("3 9 17 21 40 45")).isFalse();
         assertThat(page.agreesWithNumber("44, 09, 3, 17, 21, 40")).isTrue();
-        assertThat(page.agreesWithSha256(TermLibrary.NUMBER)).isFalse();
+        assertThat(page.agreesWithSha256(AllocationFixture.NUMBER)).isFalse();
         assertThat(page.agreesWithSha256(Sha256.hex(saved(".save-list")))).isTrue();
         assertThat(DrawProgram.run(folder, saved(".save-record"))).contains(page.sha256(), "24 tickets agree");
         assertThat(browser.text()).contains("only the fallback number counts").doesNotContain("Tina", "Desk", "{");
@@ -207,7 +207,7 @@ class DrawPageTest extends OnOneNode {
         term.staff(allocation + ":cancel", "{'reason':'Building works'}");
         browser.ask("localStorage.setItem('dlsms.language', 'de')");
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
-        AtDrawPage page = open("");
+        PublicDrawPage page = open("");
         assertThat(page.changes().getLast()).contains("abgesagt", "Grund: Building works");
         assertThat(page.differences()).isEmpty();
         checkLayout("cancelled-large");
@@ -218,8 +218,8 @@ class DrawPageTest extends OnOneNode {
         assertThat(browser.text()).contains("签号已删除", LOTTO).doesNotContain("自行核验");
     }
 
-    private AtDrawPage open(String ticket) {
-        return AtDrawPage.open(browser, node.uri("/draw/1" + ticket));
+    private PublicDrawPage open(String ticket) {
+        return PublicDrawPage.open(browser, node.uri("/draw/1" + ticket));
     }
 
     private List<JsonObject> holders() {

@@ -3,9 +3,9 @@ package dlsms.feature.loans;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.lot.DrawProgram;
-import dlsms.core.rules.LendingWalk;
-import dlsms.core.seat.Allocation;
-import dlsms.core.seat.state.LoanBook;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.rules.LendingSimulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +27,8 @@ class DrawProgramTest {
         long first = Long.getLong("dlsms.seed", System.nanoTime());
         var draws = new LinkedHashSet<String>();
         for (long seed = first; draws.size() < 1_500; seed++) {
-            var walk = new LendingWalk(seed);
-            LoanBook book = walk.term.library.state.loans();
+            var walk = new LendingSimulation(seed);
+            LoanBook book = walk.fixture.library.state.loans();
             var seen = new TreeMap<Integer, Long>();
             for (int step = 0; step < 300; step++) {
                 walk.step();
@@ -61,7 +61,7 @@ class DrawProgramTest {
                 "UTC");
         String number = allocation.draw().drawn().orElseThrow().number();
         var draw = new DrawRecords.Draw(
-                view, book.applications(allocation.number()).inOrder(number).toList());
-        return DrawProgram.json(AllocationMessages.of(draw));
+                view, book.applications(allocation.number()).inDrawOrder(number).toList());
+        return DrawProgram.json(AllocationProtos.of(draw));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LabelRangesTest {
 
     private static List<String> read(String typed) {
-        return ((Result.Ok<List<String>>) LabelRanges.read(typed)).value();
+        return ((Result.Ok<List<String>>) LabelRanges.parse(typed)).value();
     }
 
     @Test
@@ -25,12 +25,12 @@ class LabelRangesTest {
 
     @Test
     void invalidRangeIsRefusedWithAnExplanation() {
-        assertThat(LabelRanges.read("20-1").toString()).contains("runs backwards");
-        assertThat(LabelRanges.read("1-999999").toString()).contains("allocationPlacesMax");
-        assertThat(LabelRanges.read("x".repeat(81)).toString()).contains("longer than 80");
-        assertThat(LabelRanges.read("Graduate Research Carrel 101 - Graduate Research Carrel 103")
+        assertThat(LabelRanges.parse("20-1").toString()).contains("runs backwards");
+        assertThat(LabelRanges.parse("1-999999").toString()).contains("allocationPlacesMax");
+        assertThat(LabelRanges.parse("x".repeat(81)).toString()).contains("longer than 80");
+        assertThat(LabelRanges.parse("Graduate Research Carrel 101 - Graduate Research Carrel 103")
                         .toString())
                 .contains("Carrel 102");
-        assertThat(LabelRanges.read("A1-B20").toString()).contains("no range");
+        assertThat(LabelRanges.parse("A1-B20").toString()).contains("no range");
     }
 }

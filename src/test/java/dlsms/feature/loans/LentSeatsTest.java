@@ -1,6 +1,6 @@
 package dlsms.feature.loans;
 
-import static dlsms.feature.loans.TermLibrary.objects;
+import static dlsms.feature.loans.AllocationFixture.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -26,13 +26,13 @@ class LentSeatsTest {
     private static final String BRANCH = "/v1/branches/" + StudentAtPage.BRANCH;
     private static final int SEAT = StudentAtPage.FIRST_SEAT;
 
-    private TermLibrary term;
+    private AllocationFixture term;
     private LocalDate today;
 
     /** Lends one seat from today for ten days, and the next one from the day after tomorrow. */
     private void lendSeats(WebNode node) {
-        term = new TermLibrary(node);
-        today = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
+        term = new AllocationFixture(node);
+        today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
         term.staff(BRANCH + "/loanPlaces", "{'kind':'SEAT','seat_ids':[%d,%d]}".formatted(SEAT, SEAT + 1));
         term.staff(BRANCH + "/loanPlaces", "{'kind':'LOCKER','area':'Hall','labels':'L1-L3'}");
         lend(1, "S2021002", 0, 10);
@@ -54,7 +54,7 @@ class LentSeatsTest {
                     .contains("\"closed\":true,\"lent\":true");
             assertThat(seat(SEAT + 1).toString())
                     .contains("\"state\":\"FREE\"", "\"available_until\":\"" + today.plusDays(2) + "T00:00:00Z");
-            Instant then = node.one.clock.now().plus(3, ChronoUnit.DAYS);
+            Instant then = node.testNode.clock.now().plus(3, ChronoUnit.DAYS);
             String window = "/availability?start_time=" + then + "&end_time=" + then.plusSeconds(3_600);
             assertThat(term.staffReads("/v1/seats/" + SEAT + window).toString())
                     .contains("\"available\":false", "\"lent\":true", today.plusDays(11) + "T00:00:00Z");

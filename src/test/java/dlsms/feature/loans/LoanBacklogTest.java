@@ -16,14 +16,14 @@ class LoanBacklogTest {
     @Test
     void backlogCountsPendingDrawsAndOverdueKeysUntilResolved(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
-            var backlog = new LoanBacklog(node.one.gateway);
-            var term = new TermLibrary(node);
+            var backlog = new LoanBacklog(node.testNode.gateway);
+            var term = new AllocationFixture(node);
             String allocation = term.announce(term.lockers("L01"));
             term.apply(1, allocation, List.of(1));
             term.later(Duration.ofHours(49));
             assertCounts(backlog, 1, 0);
             for (int desk = 1; desk <= 2; desk++) {
-                term.byDesk(desk, allocation + ":enterNumber", "{'number':'%s'}".formatted(TermLibrary.NUMBER));
+                term.byDesk(desk, allocation + ":enterNumber", "{'number':'%s'}".formatted(AllocationFixture.NUMBER));
             }
             term.by(1, allocation + ":accept", "{}");
             term.staff("/v1/loans/1:handOver", "{'key':'K1'}");
@@ -38,16 +38,16 @@ class LoanBacklogTest {
     @Test
     void lateFrozenAllocationIsNotPendingUntilItsSubstituteNumberIsDue(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
-            var term = new TermLibrary(node);
+            var term = new AllocationFixture(node);
             term.lockers("L01-L02");
             term.apply(1, term.announce(List.of(1)), List.of(1));
             term.later(Duration.ofHours(25));
             term.apply(2, term.announce(List.of(2)), List.of(2));
 
-            node.one.clock.forward(Duration.ofHours(49)); // simulates downtime at the second allocation's deadline
+            node.testNode.clock.advance(Duration.ofHours(49)); // simulates downtime at the second allocation's deadline
             term.later(Duration.ZERO);
 
-            assertCounts(new LoanBacklog(node.one.gateway), 1, 0);
+            assertCounts(new LoanBacklog(node.testNode.gateway), 1, 0);
         }
     }
 

@@ -1,13 +1,13 @@
 package dlsms.feature.loans;
 
-import static dlsms.feature.loans.StaffAtLoans.row;
+import static dlsms.feature.loans.StaffLoansPage.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.value.Role;
+import dlsms.core.model.value.Role;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
@@ -36,17 +36,17 @@ class StaffLoansTest {
 
     private WebNode node;
     private Browser browser;
-    private TermLibrary library;
-    private StaffAtLoans staff;
+    private AllocationFixture library;
+    private StaffLoansPage staff;
     private int clerk;
 
     @BeforeEach
     void createClerk() {
-        library = new TermLibrary(node);
+        library = new AllocationFixture(node);
         clerk = library.account("clerk", "Kim Clerk", Role.STUDENT);
         String rights = "{\"staff_of\":{\"branches\":[\"Main Library\"]}}";
         node.send(WebNode.patch(node.byStaff("/v1/users/" + clerk), rights));
-        staff = new StaffAtLoans(node, browser, clerk);
+        staff = new StaffLoansPage(node, browser, clerk);
     }
 
     @Test
@@ -94,7 +94,7 @@ class StaffLoansTest {
     }
 
     private void lendASeatThatIsReserved() {
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         library.staff("/v1/seats/1:sitDown", "{'user':'5','end_time':'%s'}".formatted(now.plusSeconds(3_600)));
         browser.press("[data-place='1']");
         browser.press("dialog [data-does=lend]");
@@ -294,7 +294,7 @@ class StaffLoansTest {
 
     private void pageThroughManyLoans() {
         LocalDate day =
-                LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(1);
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).plusDays(1);
         for (int place = 101; place <= 151; place++) {
             library.staff(
                     "/v1/loans", "{'place_id':%d,'user':'5','first_day':'%s','last_day':'%<s'}".formatted(place, day));

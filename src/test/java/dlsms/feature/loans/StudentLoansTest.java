@@ -1,6 +1,6 @@
 package dlsms.feature.loans;
 
-import static dlsms.feature.loans.StudentAtLoans.place;
+import static dlsms.feature.loans.StudentLoansPage.place;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,15 +28,15 @@ class StudentLoansTest {
 
     private StudentAtPage phone;
     private Browser browser;
-    private StudentAtLoans alice;
-    private TermLibrary library;
+    private StudentLoansPage alice;
+    private AllocationFixture library;
     private List<Integer> lockers;
     private String allocation;
 
     @Test
     void studentAppliesForALockerAndManagesHerLoans() throws Exception {
-        alice = new StudentAtLoans(phone.node, browser);
-        library = new TermLibrary(phone.node);
+        alice = new StudentLoansPage(phone.node, browser);
+        library = new AllocationFixture(phone.node);
         aLibraryWithoutLoansShowsNothing();
         aHintLeadsToTheAllocation();
         sheChoosesAmongMany();
@@ -57,7 +57,8 @@ class StudentLoansTest {
 
     private void aHintLeadsToTheAllocation() {
         library.lockers("1-800");
-        library.staff(TermLibrary.AT_BRANCH + "/loanPlaces", "{'kind':'LOCKER','area':'Attic','labels':'A1-A100'}");
+        library.staff(
+                AllocationFixture.AT_BRANCH + "/loanPlaces", "{'kind':'LOCKER','area':'Attic','labels':'A1-A100'}");
         lockers = library.lockers("801-802");
         String terms = ",'note':'Keys are at the <b>desk</b>.','weights':[{'group':'doctoral','weight':3}]";
         var announced = library.staff("/v1/allocations", library.announcement(lockers.subList(0, 900), terms));
@@ -134,7 +135,7 @@ class StudentLoansTest {
     }
 
     private void sheExtendsAndGivesBack() {
-        LocalDate today = LocalDate.ofInstant(phone.node.one.clock.now(), ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(phone.node.testNode.clock.now(), ZoneOffset.UTC);
         library.staff("/v1/loans", LOAN.formatted(lockers.get(900), today, today.plusDays(10), 30));
         browser.await(".loan .key", "collect it from the desk");
         browser.rest(); // the page ignores taps on a button that has just appeared where the last tap was

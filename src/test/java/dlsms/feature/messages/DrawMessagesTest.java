@@ -2,16 +2,17 @@ package dlsms.feature.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.PersonalNotice.Kind;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Slot;
+import dlsms.feature.messages.delivery.MessageProducerFixture;
 import dlsms.feature.settings.TimeZones;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -24,29 +25,31 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Tests the emails about the daily draw. */
-class DrawMessagesTest extends WithCourier {
+class DrawMessagesTest extends MessageProducerFixture {
 
     private static final Scope BRANCH = new Scope("Science Library", "");
     private static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
     @Test
     void refusedEntryIsDescribedInTheTimeZoneOfItsBranch() {
-        var hours = new SeatCommand.UsualHours(TimeZones.table(ZONE.getId(), node.gateway.now()), new TreeMap<>());
+        var hours =
+                new LibraryCommand.UsualHours(TimeZones.offsetTable(ZONE.getId(), node.gateway.now()), new TreeMap<>());
         does(
                 Actor.SYSTEM,
-                new SeatCommand.SetOpeningHours(BRANCH, Optional.of(hours), new TreeMap<>(), new TreeSet<>(), false));
+                new LibraryCommand.SetOpeningHours(
+                        BRANCH, Optional.of(hours), new TreeMap<>(), new TreeSet<>(), false));
         setRules(BRANCH, Map.of(BookingRule.DAILY_DRAW, 1, BookingRule.AHEAD_DAYS_MAX, 1));
         ZonedDateTime start = inHours(72).atZone(ZONE).withHour(9);
-        var wish = new SeatWish(
+        var wish = new SeatCriteria(
                 ANN,
                 new Slot(start.toInstant(), start.plusHours(4).toInstant()),
                 List.of(new SeatPreference(Optional.empty(), BRANCH, List.of(), Optional.empty())),
-                PartyWish.ALONE);
+                PartyRequest.ALONE);
         does(student(ANN), new DrawCommand.EnterDraw(wish, List.of()));
         setRules(Scope.ALL, Map.of(BookingRule.MINUTES_MAX, 60));
         switchOn();
 
-        node.clock.forward(
+        node.clock.advance(
                 Duration.between(node.gateway.now(), start.minusDays(1).toInstant()));
 
         awaitLetters(Kind.DRAW_REFUSED);
@@ -54,6 +57,6 @@ class DrawMessagesTest extends WithCourier {
     }
 
     private void setRules(Scope place, Map<BookingRule, Integer> rules) {
-        does(Actor.SYSTEM, new SeatCommand.SetBookingRules(place, new TreeMap<>(rules)));
+        does(Actor.SYSTEM, new LibraryCommand.SetBookingRules(place, new TreeMap<>(rules)));
     }
 }

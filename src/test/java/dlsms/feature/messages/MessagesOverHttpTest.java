@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.PushSubscription;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.UserId;
-import dlsms.http.OnOneNode;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.User;
+import dlsms.core.model.value.UserId;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.integration.auth.ActionLink.Action;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.service.Call;
@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests message preferences, email address confirmation and the action links in emails. */
-class MessagesOverHttpTest extends OnOneNode {
+class MessagesOverHttpTest extends SingleNodeTestBase {
 
     private static final String EMAIL = "bob@uni.example";
 
@@ -80,37 +80,38 @@ class MessagesOverHttpTest extends OnOneNode {
 
     private List<PushSubscription> browsers() {
         var call = Call.bySystem("", Duration.ofSeconds(20));
-        var read = node.one
+        var read = node.testNode
                 .gateway
                 .read(call, state -> state.user(new UserId(BOB)).orElseThrow())
                 .join();
-        return ((Result.Ok<User>) read).value().standing().subscriptions();
+        return ((Result.Ok<User>) read).value().details().subscriptions();
     }
 
     @Test
     void pushSubscriptionsAreAddedLimitedAndRemoved() {
-        String phone = SentNotifications.PUSH_SERVICE + "phone";
-        assertThat(settings("{}").get("push_key").getAsString()).isEqualTo(node.one.notifications.publicKey());
+        String phone = RecordingNotificationSender.PUSH_SERVICE + "phone";
+        assertThat(settings("{}").get("push_key").getAsString()).isEqualTo(node.testNode.notifications.publicKey());
         assertThat(reason(subscribe("https://elsewhere.example/1"))).isEqualTo("BAD_VALUE");
-        assertThat(reason(subscribe(SentNotifications.PUSH_SERVICE + "x".repeat(1_000))))
+        assertThat(reason(subscribe(RecordingNotificationSender.PUSH_SERVICE + "x".repeat(1_000))))
                 .isEqualTo("BAD_TEXT");
-        for (int browser = 0; browser < AccountStanding.SUBSCRIPTIONS_MAX; browser++) {
-            assertThat(subscribe(SentNotifications.PUSH_SERVICE + browser)).isEqualTo(new JsonObject());
+        for (int browser = 0; browser < AccountDetails.SUBSCRIPTIONS_MAX; browser++) {
+            assertThat(subscribe(RecordingNotificationSender.PUSH_SERVICE + browser))
+                    .isEqualTo(new JsonObject());
         }
         subscribe(phone);
         List<PushSubscription> known = browsers();
         assertThat(known)
-                .hasSize(AccountStanding.SUBSCRIPTIONS_MAX)
-                .noneMatch(each -> each.endpoint().equals(SentNotifications.PUSH_SERVICE + 0));
+                .hasSize(AccountDetails.SUBSCRIPTIONS_MAX)
+                .noneMatch(each -> each.endpoint().equals(RecordingNotificationSender.PUSH_SERVICE + 0));
         subscribe(phone);
         assertThat(browsers()).as("the same browser again").isEqualTo(known);
 
         own(":sendTestNotification", "{}");
-        assertThat(node.one.notifications.endpoints)
-                .hasSize(AccountStanding.SUBSCRIPTIONS_MAX)
+        assertThat(node.testNode.notifications.endpoints)
+                .hasSize(AccountDetails.SUBSCRIPTIONS_MAX)
                 .endsWith(phone);
         own("/pushSubscriptions:remove", "{'endpoint':'" + phone + "'}");
-        assertThat(browsers()).hasSize(AccountStanding.SUBSCRIPTIONS_MAX - 1);
+        assertThat(browsers()).hasSize(AccountDetails.SUBSCRIPTIONS_MAX - 1);
         own(":signOut", "{}");
         assertThat(browsers()).as("signed out everywhere").isEmpty();
     }
@@ -126,7 +127,7 @@ class MessagesOverHttpTest extends OnOneNode {
         assertThat(node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), wanted))
                         .statusCode())
                 .isEqualTo(200);
-        String code = node.one.emailCodes.get(EMAIL);
+        String code = node.testNode.emailCodes.get(EMAIL);
         assertThat(json(node.send(node.by(BOB, "/v1/users/me/messageSettings")))
                         .get("email")
                         .getAsString())
@@ -152,7 +153,7 @@ class MessagesOverHttpTest extends OnOneNode {
                 json(node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), "{\"email\":\"a9@uni.example\"}")));
         assertThat(refused.getAsJsonObject("details").get("limit").getAsString())
                 .isEqualTo("emailCodesMax");
-        assertThat(node.one.emailCodes).doesNotContainKey("a9@uni.example");
+        assertThat(node.testNode.emailCodes).doesNotContainKey("a9@uni.example");
         for (int i = 0; i < 10; i++) {
             assertThat(reason(confirm(BOB, "x"))).isEqualTo("EMAIL_CODE_WRONG");
         }
@@ -160,7 +161,8 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     private String link(Action action, int target, Instant moment) {
-        return "/v1/actionLinks/" + node.link(BOB, action, target, moment).substring(ActionLinks.PAGE.length());
+        return "/v1/actionLinks/"
+                + node.actionLink(BOB, action, target, moment).substring(ActionLinks.PATH_PREFIX.length());
     }
 
     private JsonObject preview(String link) {
@@ -187,7 +189,7 @@ class MessagesOverHttpTest extends OnOneNode {
 
     @Test
     void linkAcceptsAnOfferWithoutSignIn() {
-        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         Instant until = from.plus(Duration.ofHours(2));
         int taken = reserve(ALICE, from, until).get("id").getAsInt();
         String wish = "{\"seat_id\":3,\"desired_time\":\"" + from + "\",\"desired_end_time\":\"" + until + "\"}";
@@ -212,7 +214,7 @@ class MessagesOverHttpTest extends OnOneNode {
 
     @Test
     void linkActsOnTheCurrentReservationOfItsStay() {
-        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         Instant until = from.plus(Duration.ofHours(2));
         int first = reserve(BOB, from, until).get("id").getAsInt();
         String cancel = link(Action.GIVE_BACK, first, until);
@@ -239,7 +241,7 @@ class MessagesOverHttpTest extends OnOneNode {
 
     @Test
     void linksCheckInExtendAndReleaseAReservation() {
-        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.SECONDS);
         Instant until = from.plus(Duration.ofHours(1));
         int id = reserve(BOB, from, until).get("id").getAsInt();
         String checkIn = link(Action.CHECK_IN, id, until);
@@ -263,7 +265,7 @@ class MessagesOverHttpTest extends OnOneNode {
 
     @Test
     void linkReportsThatItsReservationIsCancelled() {
-        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         int id = reserve(BOB, from, from.plusSeconds(3_600)).get("id").getAsInt();
         String back = link(Action.GIVE_BACK, id, from.plusSeconds(3_600));
         assertThat(state(use(back))).isEqualTo("DONE");
@@ -274,7 +276,7 @@ class MessagesOverHttpTest extends OnOneNode {
 
     @Test
     void tamperedLinkIsRefused() {
-        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         int id = reserve(BOB, from, from.plusSeconds(3_600)).get("id").getAsInt();
         String other = link(Action.GIVE_BACK, id + 1, from).replace("-" + (id + 1) + "-", "-" + id + "-");
         assertThat(reason(preview(other))).isEqualTo("LINK_OVER");

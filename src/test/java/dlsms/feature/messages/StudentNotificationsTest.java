@@ -51,7 +51,8 @@ class StudentNotificationsTest {
         alice.check("notifications");
         browser.pressText("Send a test");
         browser.await(".done", "on its way");
-        assertThat(alice.node.one.notifications.endpoints).containsExactly(SentNotifications.PUSH_SERVICE + "alice");
+        assertThat(alice.node.testNode.notifications.endpoints)
+                .containsExactly(RecordingNotificationSender.PUSH_SERVICE + "alice");
 
         browser.tell("ServiceWorker.enable", Map.of());
         awaitAlone(41);
@@ -60,7 +61,7 @@ class StudentNotificationsTest {
         browser.press(".sign-out");
         browser.find("input[name=student_id]");
         alice.node.send(post(alice.node.by(ALICE, "/v1/users/me:sendTestNotification"), "{}"));
-        assertThat(alice.node.one.notifications.endpoints)
+        assertThat(alice.node.testNode.notifications.endpoints)
                 .as("none after signing out")
                 .hasSize(1);
         tap("/s/40");
@@ -77,7 +78,7 @@ class StudentNotificationsTest {
                         + "PushManager.prototype.getSubscription = async () => made;"
                         + "PushManager.prototype.subscribe = async (options) =>"
                         + " { window.options = options; return made; };",
-                SentNotifications.PUSH_SERVICE + "alice");
+                RecordingNotificationSender.PUSH_SERVICE + "alice");
     }
 
     /**

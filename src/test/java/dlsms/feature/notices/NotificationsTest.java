@@ -6,12 +6,12 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Result;
@@ -80,7 +80,10 @@ class NotificationsTest {
     private void free(int seat) {
         int charlie = 3; // a third user, because the user who frees a seat is not notified
         String slot = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
-                .formatted(seat, node.one.clock.now(), node.one.clock.now().plusSeconds(3_600));
+                .formatted(
+                        seat,
+                        node.testNode.clock.now(),
+                        node.testNode.clock.now().plusSeconds(3_600));
         int id = WebNode.json(node.send(post(node.by(charlie, "/reservations"), slot)))
                 .get("id")
                 .getAsInt();
@@ -116,7 +119,7 @@ class NotificationsTest {
             assertFree(next(alice), 3);
             assertFree(next(bob), 4);
         }
-        await().until(() -> node.one.useCases.notices().listeners() == 0);
+        await().until(() -> node.testNode.useCases.notices().listenerCount() == 0);
     }
 
     @Test
@@ -142,7 +145,7 @@ class NotificationsTest {
         waitFor(ALICE, 4);
         waitFor(BOB, 5);
         String last = receiveNoticeOf(3);
-        await().until(() -> node.one.useCases.notices().listeners() == 0);
+        await().until(() -> node.testNode.useCases.notices().listenerCount() == 0);
         free(4);
         try (var bob = listen(node.by(BOB, STREAM))) {
             next(bob);
@@ -167,10 +170,10 @@ class NotificationsTest {
         }
 
         @Override
-        public void begins(NoticeId id, UserId user) {}
+        public void onStart(NoticeId id, UserId user) {}
 
         @Override
-        public void tell(PersonalNotice notice) {
+        public void onNotice(PersonalNotice notice) {
             seats.add(notice.seat().orElseThrow());
         }
     }
@@ -183,18 +186,18 @@ class NotificationsTest {
         var slow = new SlowListener();
         var alice = new Actor(new UserId(ALICE), Role.STUDENT, "Alice Johnson");
         var call = new Call(alice, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        var begun = node.one.useCases.notices().listen(call, "", slow).join();
-        try (var listening = ((Result.Ok<NoticeFeed.Listening>) begun).value()) {
+        var begun = node.testNode.useCases.notices().listen(call, "", slow).join();
+        try (var listening = ((Result.Ok<NoticeFeed.Subscription>) begun).value()) {
             free(5);
             free(4);
             for (SeatId next : List.of(new SeatId(5), new SeatId(4))) {
                 assertThat(slow.seats).doesNotContain(next);
                 slow.room++;
-                listening.ready();
+                listening.resume();
                 await().until(() -> slow.seats.contains(next));
             }
             slow.room++;
-            listening.ready();
+            listening.resume();
             free(3);
             await().until(() -> slow.seats.size() == 3);
             assertThat(slow.seats).containsExactly(new SeatId(5), new SeatId(4), new SeatId(3));

@@ -3,11 +3,11 @@ package dlsms.feature.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.value.UserId;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Readiness;
@@ -19,7 +19,7 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class OverviewTest extends OnOneNode {
+class OverviewTest extends SingleNodeTestBase {
 
     private static final String PATH = "/v1/users/me/overview";
     private static final String BRANCH = "/v1/branches/Engineering Library";
@@ -31,18 +31,18 @@ class OverviewTest extends OnOneNode {
     @BeforeEach
     void signIn() {
         // Noon keeps the date from changing during a test.
-        node.one.clock.forward(Duration.between(
-                node.one.clock.now(), today().plusDays(1).atTime(12, 0).toInstant(ZoneOffset.UTC)));
+        node.testNode.clock.advance(Duration.between(
+                node.testNode.clock.now(), today().plusDays(1).atTime(12, 0).toInstant(ZoneOffset.UTC)));
         staff = JsonCalls.staff(node);
         ada = JsonCalls.student(node, "ada");
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
+        return LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
     }
 
     private JsonObject reserve(int seat, int inHours) {
-        Instant start = node.one.clock.now().plus(Duration.ofHours(inHours));
+        Instant start = node.testNode.clock.now().plus(Duration.ofHours(inHours));
         return staff.ok(
                 "POST /v1/reservations",
                 "{'user':'student:ada','seat_id':%d,'start_time':'%s','end_time':'%s'}"
@@ -146,11 +146,11 @@ class OverviewTest extends OnOneNode {
 
     @Test
     void usersShareOneViewUntilTheDateChanges() {
-        var overviews = new Overviews(node.one.gateway, node.one.useCases.noticeList());
+        var overviews = new Overviews(node.testNode.gateway, node.testNode.useCases.noticeList());
         PlaceView first = viewOf(overviews, WebNode.ALICE);
         reserve(38, 1);
         assertThat(viewOf(overviews, WebNode.BOB)).isSameAs(first);
-        node.one.clock.forward(Duration.ofDays(1));
+        node.testNode.clock.advance(Duration.ofDays(1));
         assertThat(viewOf(overviews, WebNode.BOB).today())
                 .isEqualTo(first.today().plusDays(1));
     }
@@ -158,13 +158,13 @@ class OverviewTest extends OnOneNode {
     private PlaceView viewOf(Overviews overviews, int number) {
         Call call = Call.bySystem("", Duration.ofMinutes(1));
         var id = new UserId(number);
-        var user = (Result.Ok<User>) node.one
+        var user = (Result.Ok<User>) node.testNode
                 .gateway
                 .read(call, state -> state.user(id).orElseThrow())
                 .join();
         var query = new Overviews.Query(Scope.ALL, false, false);
-        var found = (Result.Ok<Overviews.Found>)
-                overviews.of(call.by(user.value()), id, query).join();
+        var found = (Result.Ok<Overviews.OverviewData>)
+                overviews.of(call.withActor(user.value()), id, query).join();
         return found.value().snapshot().place().orElseThrow();
     }
 
@@ -172,7 +172,7 @@ class OverviewTest extends OnOneNode {
     void staleReadOnANodeWithoutLeaderIsMarked() {
         var stale = ada.request(PATH).header("X-Dlsms-Consistency", "stale");
         assertThat(node.send(stale).body()).contains("\"outdated\":false");
-        node.one.gateway.readiness().watch(Readiness.Lack.LEADER, () -> true);
+        node.testNode.gateway.readiness().addCondition(Readiness.NotReadyReason.LEADER, () -> true);
         assertThat(node.send(stale).body()).contains("\"outdated\":true");
     }
 

@@ -1,6 +1,6 @@
 package dlsms.feature.presence;
 
-import static dlsms.http.LaneLibrary.said;
+import static dlsms.http.LaneLibrary.resultOf;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,10 +33,10 @@ class GatesTest {
     void start(@TempDir Path folder) throws IOException {
         node = WebNode.withSampleData(folder);
         lane = new LaneLibrary(node);
-        seat = lane.seat("'area':'A'");
-        lane.rules("'presence':'desk','away_minutes':30,'no_shows_max':1,'pause_days':7");
+        seat = lane.addSeat("'area':'A'");
+        lane.setRules("'presence':'desk','away_minutes':30,'no_shows_max':1,'pause_days':7");
         lane.setCard(ALICE, "04A1");
-        key = lane.key("GATE", "");
+        key = lane.createDeviceKey("GATE", "");
     }
 
     @AfterEach
@@ -49,19 +49,19 @@ class GatesTest {
     }
 
     private String pass(String card, String direction, Instant time) {
-        return said(lane.anybody(
+        return resultOf(lane.postAnonymously(
                 "/v1/passages",
                 "{'key':'%s','card':'%s','direction':'%s','time':'%s'}".formatted(key, card, direction, time)));
     }
 
     private Instant now() {
-        return node.one.clock.now();
+        return node.testNode.clock.now();
     }
 
     @Test
     void duplicateAndOutdatedGatePassagesAreIgnored() {
         String hers = lane.reserve(ALICE, seat);
-        assertThat(said(lane.by(ALICE, hers + ":checkIn", "{}"))).isEqualTo("DESK_NEEDED");
+        assertThat(resultOf(lane.postAs(ALICE, hers + ":checkIn", "{}"))).isEqualTo("DESK_NEEDED");
         Instant entered = now();
         assertThat(pass("IN", entered)).isEqualTo("CHECKED_IN");
         assertThat(pass("IN", entered)).isEqualTo("OUTDATED");
@@ -72,74 +72,74 @@ class GatesTest {
         assertThat(pass("OUT", now().plusSeconds(3_600))).isEqualTo("BAD_TIME");
         assertThat(lane.get(ALICE, hers).get("proof").getAsString()).isEqualTo("gate");
         assertThat(pass("OUT", now())).isEqualTo("BREAK_STARTED");
-        lane.after(31, hers, "COMPLETED");
+        lane.advanceAndAwait(31, hers, "COMPLETED");
     }
 
     @Test
     void userCanSitDownOnlyBetweenEnteringAndLeaving() {
 
         assertThat(pass("IN", now())).isEqualTo("NOTHING_DUE");
-        lane.by(ALICE, LaneLibrary.path(lane.sitDown(ALICE, seat)) + ":end", "{}");
+        lane.postAs(ALICE, LaneLibrary.path(lane.sitDown(ALICE, seat)) + ":end", "{}");
         pass("OUT", now());
-        assertThat(said(lane.sitDown(ALICE, seat))).isEqualTo("DESK_NEEDED");
+        assertThat(resultOf(lane.sitDown(ALICE, seat))).isEqualTo("DESK_NEEDED");
     }
 
     @Test
     void userWhoEnteredBeforeReservingIsCheckedInWithoutAPresenceRule() {
-        lane.rules("'presence':'none'");
+        lane.setRules("'presence':'none'");
         assertThat(pass("IN", now())).isEqualTo("NOTHING_DUE");
 
-        lane.after(20, lane.reserve(ALICE, seat), "CHECKED_IN");
+        lane.advanceAndAwait(20, lane.reserve(ALICE, seat), "CHECKED_IN");
     }
 
     @Test
     void lateEntryReportRemovesTheNoShowButKeepsTheNextReservation() {
         String hers = lane.reserve(ALICE, seat);
         Instant entered = now();
-        lane.after(60, hers, "NO_SHOW");
-        assertThat(said(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("PAUSED");
+        lane.advanceAndAwait(60, hers, "NO_SHOW");
+        assertThat(resultOf(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("PAUSED");
         String his = lane.reserve(BOB, seat);
         assertThat(pass("IN", entered)).isEqualTo("NOTHING_DUE");
-        assertThat(said(lane.get(BOB, his))).isEqualTo("CONFIRMED");
-        assertThat(said(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("CONFIRMED");
+        assertThat(resultOf(lane.get(BOB, his))).isEqualTo("CONFIRMED");
+        assertThat(resultOf(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("CONFIRMED");
     }
 
     @Test
     void lateEntryReportRestoresTheSeatIfItIsStillFree() {
         String hers = lane.reserve(ALICE, seat);
         Instant entered = now();
-        lane.after(60, hers, "NO_SHOW");
+        lane.advanceAndAwait(60, hers, "NO_SHOW");
         assertThat(pass("IN", entered)).isEqualTo("CHECKED_IN");
-        assertThat(said(lane.reserve(BOB, seat, Duration.ZERO, ""))).isEqualTo("SEAT_TAKEN");
+        assertThat(resultOf(lane.reserve(BOB, seat, Duration.ZERO, ""))).isEqualTo("SEAT_TAKEN");
     }
 
     @Test
     void lateEntryReportOfAGuestWhoHasDeclinedRemovesTheHostsPenalty() {
-        lane.rules("'presence':'none','away_minutes':30,'late_return_counts':true,'no_shows_max':1");
+        lane.setRules("'presence':'none','away_minutes':30,'late_return_counts':true,'no_shows_max':1");
         lane.setCard(BOB, "B2");
-        int room = lane.seat("'area':'A','features':['group_room'],'people':4");
+        int room = lane.addSeat("'area':'A','features':['group_room'],'people':4");
         String meeting = LaneLibrary.path(lane.reserve(ALICE, room, Duration.ZERO, ",'guests':['S2021002']"));
-        lane.by(BOB, meeting + ":answer", "{'accept':true}");
+        lane.postAs(BOB, meeting + ":answer", "{'accept':true}");
         Instant guestEntered = now();
         pass("IN", now());
         assertThat(pass("OUT", now())).isEqualTo("BREAK_STARTED");
-        lane.by(BOB, meeting + ":answer", "{'accept':false}");
+        lane.postAs(BOB, meeting + ":answer", "{'accept':false}");
         pass("B2", "IN", now());
-        lane.after(31, meeting, "COMPLETED");
-        assertThat(said(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("PAUSED");
+        lane.advanceAndAwait(31, meeting, "COMPLETED");
+        assertThat(resultOf(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("PAUSED");
 
         pass("B2", "IN", guestEntered);
 
-        assertThat(said(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("CONFIRMED");
+        assertThat(resultOf(lane.reserve(ALICE, seat, Duration.ofDays(1), ""))).isEqualTo("CONFIRMED");
     }
 
     @Test
     void deviceKeyWorksOnlyForItsKindAndIsRevokedBySignOut() {
-        assertThat(said(lane.anybody("/v1/presence:code", "{'key':'%s'}".formatted(key))))
+        assertThat(resultOf(lane.postAnonymously("/v1/presence:code", "{'key':'%s'}".formatted(key))))
                 .isEqualTo("DEVICE_KEY_INVALID");
-        lane.staff("/v1/users/student:api:Door:signOut", "{}");
+        lane.postAsStaff("/v1/users/student:api:Door:signOut", "{}");
         assertThat(pass("IN", now())).isEqualTo("DEVICE_KEY_INVALID");
-        key = lane.key("SCREEN", "A");
+        key = lane.createDeviceKey("SCREEN", "A");
         assertThat(pass("IN", now())).isEqualTo("DEVICE_KEY_INVALID");
     }
 

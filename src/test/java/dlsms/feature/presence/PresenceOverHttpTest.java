@@ -1,6 +1,6 @@
 package dlsms.feature.presence;
 
-import static dlsms.http.LaneLibrary.said;
+import static dlsms.http.LaneLibrary.resultOf;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ class PresenceOverHttpTest {
     void start(@TempDir Path folder) throws IOException {
         node = WebNode.withSampleData(folder);
         lane = new LaneLibrary(node);
-        seat = lane.seat("'area':'A'");
+        seat = lane.addSeat("'area':'A'");
     }
 
     @AfterEach
@@ -38,7 +38,8 @@ class PresenceOverHttpTest {
     }
 
     private JsonObject screen(String area) {
-        return lane.anybody("/v1/presence:code", "{'key':'%s'}".formatted(lane.key("SCREEN", area)));
+        return lane.postAnonymously(
+                "/v1/presence:code", "{'key':'%s'}".formatted(lane.createDeviceKey("SCREEN", area)));
     }
 
     private String digits(String area) {
@@ -46,42 +47,42 @@ class PresenceOverHttpTest {
     }
 
     private JsonObject checkIn(int student, String reservation, String code) {
-        return lane.by(student, reservation + ":checkIn", "{'code':'%s'}".formatted(code));
+        return lane.postAs(student, reservation + ":checkIn", "{'code':'%s'}".formatted(code));
     }
 
     private String ticket() {
         String code = screen("A").get("scan_code").getAsString();
-        return lane.anybody("/v1/presence:scan", "{'code':'%s'}".formatted(code))
+        return lane.postAnonymously("/v1/presence:scan", "{'code':'%s'}".formatted(code))
                 .get("ticket")
                 .getAsString();
     }
 
     @Test
     void checkInRequiresACurrentCodeOfTheSameArea() {
-        lane.seat("'area':'B'");
-        lane.rules("'presence':'code'");
+        lane.addSeat("'area':'B'");
+        lane.setRules("'presence':'code'");
         String mine = lane.reserve(ALICE, seat);
-        assertThat(said(checkIn(ALICE, mine, ""))).isEqualTo("CODE_NEEDED");
-        assertThat(said(checkIn(ALICE, mine, digits("B")))).isEqualTo("CODE_WRONG");
+        assertThat(resultOf(checkIn(ALICE, mine, ""))).isEqualTo("CODE_NEEDED");
+        assertThat(resultOf(checkIn(ALICE, mine, digits("B")))).isEqualTo("CODE_WRONG");
         String old = digits("A");
-        node.one.clock.forward(Duration.ofSeconds(90));
-        assertThat(said(checkIn(ALICE, mine, old))).isEqualTo("CODE_TOO_OLD");
+        node.testNode.clock.advance(Duration.ofSeconds(90));
+        assertThat(resultOf(checkIn(ALICE, mine, old))).isEqualTo("CODE_TOO_OLD");
         assertThat(checkIn(ALICE, mine, digits("A")).get("proof").getAsString()).isEqualTo("code");
     }
 
     @Test
     void retrySucceedsAfterItsCodeOrTicketHasExpired() {
-        lane.rules("'presence':'code'");
+        lane.setRules("'presence':'code'");
         String hers = lane.reserve(ALICE, seat);
-        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
-        lane.reserve(3, lane.seat("'area':'A'"));
+        String his = lane.reserve(BOB, lane.addSeat("'area':'A'"));
+        lane.reserve(3, lane.addSeat("'area':'A'"));
         String code = digits("A");
         String ticket = ticket();
         for (int attempt = 0; attempt < 2; attempt++) {
             sendWithSameId(ALICE, hers + ":checkIn", "{'code':'%s'}".formatted(code));
             sendWithSameId(BOB, his + ":reportProblem", "{'kind':'BROKEN','code':'%s'}".formatted(code));
             sendWithSameId(3, "/v1/presence:arrive", "{'ticket':'%s'}".formatted(ticket));
-            node.one.clock.forward(Duration.ofMinutes(12));
+            node.testNode.clock.advance(Duration.ofMinutes(12));
         }
     }
 
@@ -93,70 +94,70 @@ class PresenceOverHttpTest {
 
     @Test
     void sitDownMoveAndTheOriginalApiAlsoRequireProofOfPresence() {
-        lane.rules("'presence':'code'");
-        assertThat(said(lane.sitDown(ALICE, seat))).isEqualTo("CODE_NEEDED");
+        lane.setRules("'presence':'code'");
+        assertThat(resultOf(lane.sitDown(ALICE, seat))).isEqualTo("CODE_NEEDED");
         JsonObject elsewhere = lane.sitDown(BOB, 3);
-        assertThat(said(lane.by(BOB, LaneLibrary.path(elsewhere) + ":move", "{'seat_id':%d}".formatted(seat))))
+        assertThat(resultOf(lane.postAs(BOB, LaneLibrary.path(elsewhere) + ":move", "{'seat_id':%d}".formatted(seat))))
                 .isEqualTo("CODE_NEEDED");
         String mine = lane.reserve(ALICE, seat);
         var original = node.send(WebNode.post(node.by(ALICE, mine.substring("/v1".length()) + "/checkin"), "{}"));
         assertThat(original.statusCode()).isEqualTo(400);
-        assertThat(said(lane.get(ALICE, mine))).isEqualTo("CONFIRMED");
-        assertThat(lane.staff(mine + ":checkIn", "{}").get("proof").getAsString())
+        assertThat(resultOf(lane.get(ALICE, mine))).isEqualTo("CONFIRMED");
+        assertThat(lane.postAsStaff(mine + ":checkIn", "{}").get("proof").getAsString())
                 .isEqualTo("desk");
     }
 
     @Test
     void wrongCodesThrottleOnlyTheAccountThatSentThem() {
-        lane.rules("'presence':'code'");
+        lane.setRules("'presence':'code'");
         String hers = lane.reserve(ALICE, seat);
-        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
+        String his = lane.reserve(BOB, lane.addSeat("'area':'A'"));
         for (int attempt = 0; attempt < 5; attempt++) {
-            assertThat(said(checkIn(ALICE, hers, "12345"))).isEqualTo("CODE_WRONG");
+            assertThat(resultOf(checkIn(ALICE, hers, "12345"))).isEqualTo("CODE_WRONG");
         }
-        assertThat(said(checkIn(ALICE, hers, digits("A")))).isEqualTo("BUSY");
-        assertThat(said(checkIn(BOB, his, digits("A")))).isEqualTo("CHECKED_IN");
+        assertThat(resultOf(checkIn(ALICE, hers, digits("A")))).isEqualTo("BUSY");
+        assertThat(resultOf(checkIn(BOB, his, digits("A")))).isEqualTo("CHECKED_IN");
     }
 
     @Test
     void checkInUsesTheScanTimeWhenSignInIsSlow() {
-        lane.rules("'presence':'code'");
+        lane.setRules("'presence':'code'");
         String mine = lane.reserve(ALICE, seat);
-        node.one.clock.forward(Duration.ofMinutes(13));
+        node.testNode.clock.advance(Duration.ofMinutes(13));
         String arrival = "{'ticket':'%s'}".formatted(ticket());
-        lane.after(5, mine, "NO_SHOW");
-        JsonObject again = lane.by(ALICE, "/v1/presence:arrive", arrival)
+        lane.advanceAndAwait(5, mine, "NO_SHOW");
+        JsonObject again = lane.postAs(ALICE, "/v1/presence:arrive", arrival)
                 .getAsJsonArray("reservations")
                 .get(0)
                 .getAsJsonObject();
-        assertThat(said(again)).isEqualTo("CHECKED_IN");
+        assertThat(resultOf(again)).isEqualTo("CHECKED_IN");
         assertThat(again.get("seat_id").getAsInt()).isEqualTo(seat);
-        assertThat(said(lane.by(BOB, "/v1/presence:arrive", arrival))).isEqualTo("NOTHING_DUE");
-        node.one.clock.forward(Duration.ofMinutes(6));
-        assertThat(said(lane.by(ALICE, "/v1/presence:arrive", arrival))).isEqualTo("CODE_TOO_OLD");
+        assertThat(resultOf(lane.postAs(BOB, "/v1/presence:arrive", arrival))).isEqualTo("NOTHING_DUE");
+        node.testNode.clock.advance(Duration.ofMinutes(6));
+        assertThat(resultOf(lane.postAs(ALICE, "/v1/presence:arrive", arrival))).isEqualTo("CODE_TOO_OLD");
     }
 
     @Test
     void scanTicketIsRefusedFromAnotherIpAddress() {
-        lane.rules("'presence':'code'");
+        lane.setRules("'presence':'code'");
         lane.reserve(ALICE, seat);
         var fromHome = node.by(ALICE, "/v1/presence:arrive").header("X-Forwarded-For", "198.51.100.7");
-        assertThat(said(WebNode.json(node.send(WebNode.post(fromHome, "{\"ticket\":\"%s\"}".formatted(ticket()))))))
+        assertThat(resultOf(WebNode.json(node.send(WebNode.post(fromHome, "{\"ticket\":\"%s\"}".formatted(ticket()))))))
                 .isEqualTo("CODE_WRONG");
     }
 
     @Test
     void onlyTheBuildingsNetworkProvesPresence() {
-        lane.rules("'presence':'network','networks':'192.0.2.0/24, 2001:db8:7::/48'");
+        lane.setRules("'presence':'network','networks':'192.0.2.0/24, 2001:db8:7::/48'");
         String hers = lane.reserve(ALICE, seat);
-        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
-        assertThat(said(checkInFrom(ALICE, hers, "192.0.3.1"))).isEqualTo("NETWORK_NEEDED");
-        assertThat(said(checkInFrom(ALICE, hers, "192.0.2.1, 198.51.100.7")))
+        String his = lane.reserve(BOB, lane.addSeat("'area':'A'"));
+        assertThat(resultOf(checkInFrom(ALICE, hers, "192.0.3.1"))).isEqualTo("NETWORK_NEEDED");
+        assertThat(resultOf(checkInFrom(ALICE, hers, "192.0.2.1, 198.51.100.7")))
                 .as("a header that the caller wrote")
                 .isEqualTo("NETWORK_NEEDED");
         assertThat(checkInFrom(ALICE, hers, "192.0.2.200").get("proof").getAsString())
                 .isEqualTo("network");
-        assertThat(said(checkInFrom(BOB, his, "2001:db8:7:1::5"))).isEqualTo("CHECKED_IN");
+        assertThat(resultOf(checkInFrom(BOB, his, "2001:db8:7:1::5"))).isEqualTo("CHECKED_IN");
     }
 
     private JsonObject checkInFrom(int student, String reservation, String address) {
@@ -166,26 +167,26 @@ class PresenceOverHttpTest {
 
     @Test
     void presenceRuleIsSuspendedWhileScreensAreOffline() {
-        lane.rules("'presence':'code','no_shows_max':1,'pause_days':7");
+        lane.setRules("'presence':'code','no_shows_max':1,'pause_days':7");
         String hers = lane.reserve(ALICE, seat);
-        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
-        var watch = new ScreenWatch(node.one.gateway);
+        String his = lane.reserve(BOB, lane.addSeat("'area':'A'"));
+        var watch = new ScreenMonitor(node.testNode.gateway);
         await("the rule is suspended")
                 .atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .until(() -> {
                     watch.checkScreens();
-                    node.one.clock.forward(Duration.ofSeconds(3));
+                    node.testNode.clock.advance(Duration.ofSeconds(3));
                     return isSuspended();
                 });
-        assertThat(said(checkIn(ALICE, hers, ""))).isEqualTo("CHECKED_IN");
-        lane.after(16, his, "NO_SHOW");
+        assertThat(resultOf(checkIn(ALICE, hers, ""))).isEqualTo("CHECKED_IN");
+        lane.advanceAndAwait(16, his, "NO_SHOW");
         digits("A");
         await("the rule applies again")
                 .atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .until(() -> !isSuspended());
-        assertThat(said(checkIn(BOB, lane.reserve(BOB, lane.seat("'area':'A'")), "")))
+        assertThat(resultOf(checkIn(BOB, lane.reserve(BOB, lane.addSeat("'area':'A'")), "")))
                 .isEqualTo("CODE_NEEDED");
     }
 
@@ -195,28 +196,28 @@ class PresenceOverHttpTest {
 
     @Test
     void seatReportedEmptyIsReleasedUnlessItsUserProvesPresence() {
-        lane.rules("'presence':'code','away_minutes':20");
+        lane.setRules("'presence':'code','away_minutes':20");
         String hers = lane.reserve(ALICE, seat);
         checkIn(ALICE, hers, digits("A"));
         assertThat(report("")).isEqualTo("CODE_NEEDED");
         assertThat(report(digits("A"))).isEqualTo("done");
         assertThat(lane.notices(ALICE)).contains("REPORTED_EMPTY");
-        assertThat(said(checkIn(ALICE, hers, ""))).isEqualTo("CODE_NEEDED");
-        assertThat(said(checkIn(ALICE, hers, digits("A")))).isEqualTo("CHECKED_IN");
-        lane.after(30, hers, "CHECKED_IN");
+        assertThat(resultOf(checkIn(ALICE, hers, ""))).isEqualTo("CODE_NEEDED");
+        assertThat(resultOf(checkIn(ALICE, hers, digits("A")))).isEqualTo("CHECKED_IN");
+        lane.advanceAndAwait(30, hers, "CHECKED_IN");
         assertThat(report(digits("A"))).isEqualTo("REPORTED_RECENTLY");
-        lane.after(31, hers, "CHECKED_IN");
+        lane.advanceAndAwait(31, hers, "CHECKED_IN");
         assertThat(report(digits("A"))).isEqualTo("done");
-        lane.after(21, hers, "COMPLETED");
+        lane.advanceAndAwait(21, hers, "COMPLETED");
     }
 
     private String report(String code) {
-        return said(lane.by(BOB, "/v1/seats/" + seat + ":reportEmpty", "{'code':'%s'}".formatted(code)));
+        return resultOf(lane.postAs(BOB, "/v1/seats/" + seat + ":reportEmpty", "{'code':'%s'}".formatted(code)));
     }
 
     @Test
     void freeSeatCountsArePublicAndAllowAnyOrigin() {
-        lane.seat("'area':'A'");
+        lane.addSeat("'area':'A'");
         lane.reserve(ALICE, seat);
         var response = node.send(node.request("/v1/free").header("Origin", "https://www.library.example"));
         assertThat(response.headers().firstValue("Access-Control-Allow-Origin")).contains("*");

@@ -1,6 +1,6 @@
 package dlsms.feature.presence;
 
-import static dlsms.http.LaneLibrary.said;
+import static dlsms.http.LaneLibrary.resultOf;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,17 +65,17 @@ class RoomDevicesTest {
 
     @Test
     void confirmedGuestOpensTheDoorAndChecksTheGroupIn() {
-        lane.rules("'presence':'desk','away_minutes':30,'presence_on_return':true");
+        lane.setRules("'presence':'desk','away_minutes':30,'presence_on_return':true");
         String meeting = reserve(ALICE, 0, GUESTS);
-        lane.by(BOB, meeting + ":answer", "{'accept':true}");
+        lane.postAs(BOB, meeting + ":answer", "{'accept':true}");
         assertThat(open("C3")).isEqualTo("NOT_RESERVED");
         assertThat(open("FFFF")).isEqualTo("NOT_RESERVED");
-        assertThat(said(lane.get(ALICE, meeting))).isEqualTo("CONFIRMED");
+        assertThat(resultOf(lane.get(ALICE, meeting))).isEqualTo("CONFIRMED");
 
         assertThat(open("00:B2")).isEqualTo("RESERVED");
         assertThat(lane.get(ALICE, meeting).get("proof").getAsString()).isEqualTo("gate");
         assertThat(open("A1")).isEqualTo("RESERVED");
-        assertThat(said(lane.by(ALICE, meeting + ":stepAway", "{}"))).isEqualTo("CHECKED_IN");
+        assertThat(resultOf(lane.postAs(ALICE, meeting + ":stepAway", "{}"))).isEqualTo("CHECKED_IN");
         assertThat(open("B2")).isEqualTo("RESERVED");
         forward(60);
         assertThat(open("A1")).isEqualTo("RESERVED");
@@ -85,7 +85,7 @@ class RoomDevicesTest {
 
     @Test
     void doorOpensEarlyOnlyWithinTheCheckInWindowOfAFreeRoom() {
-        lane.rules("'check_in_early_minutes':15");
+        lane.setRules("'check_in_early_minutes':15");
         String hers = reserve(ALICE, 20, "");
         reserve(BOB, 200, "");
         assertThat(open("A1")).isEqualTo("NOT_RESERVED");
@@ -93,7 +93,7 @@ class RoomDevicesTest {
         assertThat(open("A1")).isEqualTo("RESERVED");
         forward(180);
         assertThat(open("B2")).isEqualTo("NOT_RESERVED");
-        lane.by(ALICE, hers + ":end", "{}");
+        lane.postAs(ALICE, hers + ":end", "{}");
         assertThat(open("A1")).isEqualTo("NOT_RESERVED");
         assertThat(open("B2")).isEqualTo("RESERVED");
     }
@@ -102,23 +102,23 @@ class RoomDevicesTest {
     void doorOpensWhileTheHostChecksInByPhone() {
         for (int round = 0; round < 5; round++) {
             String hers = reserve(ALICE, 0, "");
-            var phone = CompletableFuture.runAsync(() -> lane.by(ALICE, hers + ":checkIn", "{}"));
+            var phone = CompletableFuture.runAsync(() -> lane.postAs(ALICE, hers + ":checkIn", "{}"));
             assertThat(open("A1")).isEqualTo("RESERVED");
             phone.join();
-            lane.staff(hers + ":cancel", "{}");
+            lane.postAsStaff(hers + ":cancel", "{}");
         }
     }
 
     @Test
     void pendingReservationIsLockedAndTentative() {
-        lane.rules("'approval_hours':2");
+        lane.setRules("'approval_hours':2");
         String hers = reserve(ALICE, 0, "");
         assertThat(open("A1")).isEqualTo("PENDING");
         VEvent before = events(plain).getFirst();
         assertThat(before.getStatus().isTentative()).isTrue();
 
         forward(1); // the sequence number is derived from the time
-        lane.staff(hers + ":decide", "{'approve':true}");
+        lane.postAsStaff(hers + ":decide", "{'approve':true}");
         assertThat(open("A1")).isEqualTo("RESERVED");
         VEvent after = events(plain).getFirst();
         assertThat(after.getStatus().isConfirmed()).isTrue();
@@ -135,20 +135,20 @@ class RoomDevicesTest {
         int sequence = events(plain).getFirst().getSequence().getValue();
 
         forward(1);
-        lane.by(ALICE, hers + ":checkIn", "{}");
+        lane.postAs(ALICE, hers + ":checkIn", "{}");
         addRoom("103");
         assertThat(fetch(plain).body()).isEqualTo(before);
 
         forward(1);
-        lane.by(ALICE, hers + ":end", "{}");
+        lane.postAs(ALICE, hers + ":end", "{}");
         assertThat(events(plain).getFirst().getSequence().getValue()).isGreaterThan(sequence);
     }
 
     @Test
     void movedCancelledAndMissedReservationsLoseTheRoom() {
-        lane.staff(reserve(ALICE, 0, "") + ":move", "{'seat_id':%d}".formatted(addRoom("103")));
+        lane.postAsStaff(reserve(ALICE, 0, "") + ":move", "{'seat_id':%d}".formatted(addRoom("103")));
         assertThat(open("A1")).isEqualTo("NOT_RESERVED");
-        lane.staff(reserve(BOB, 0, "") + ":cancel", "{}");
+        lane.postAsStaff(reserve(BOB, 0, "") + ":cancel", "{}");
         assertThat(open("B2")).isEqualTo("NOT_RESERVED");
         reserve(CHARLIE, 0, "");
         forward(60);
@@ -161,17 +161,17 @@ class RoomDevicesTest {
         reserve(ALICE, 0, "");
         change("/v1/users/" + ALICE, "{'blocked':true}");
         assertThat(open("A1")).isEqualTo("BLOCKED");
-        lane.staff("/v1/users/" + ALICE + ":erase", "{}");
+        lane.postAsStaff("/v1/users/" + ALICE + ":erase", "{}");
         assertThat(open("A1")).isEqualTo("NOT_RESERVED");
         assertThat(fetch(named).body()).doesNotContain("Alice");
     }
 
     @Test
     void loanOpensTheDoorExceptDuringAClosure() {
-        lane.staff("/v1/branches/Lane/loanPlaces", "{'kind':'SEAT','seat_ids':[%d]}".formatted(room));
-        Instant now = node.one.clock.now();
+        lane.postAsStaff("/v1/branches/Lane/loanPlaces", "{'kind':'SEAT','seat_ids':[%d]}".formatted(room));
+        Instant now = node.testNode.clock.now();
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
-        lane.staff(
+        lane.postAsStaff(
                 "/v1/loans",
                 "{'place_id':1,'user':'1','first_day':'%s','last_day':'%s'}".formatted(today, today.plusDays(9)));
         assertThat(open("A1")).isEqualTo("LENT");
@@ -185,7 +185,7 @@ class RoomDevicesTest {
         assertThat(titles(named)).containsExactlyInAnyOrder("Reserved", "Closed");
         forward(61);
         assertThat(open("A1")).isEqualTo("LENT");
-        lane.staff("/v1/loans/1:end", "{'reason':'Left'}");
+        lane.postAsStaff("/v1/loans/1:end", "{'reason':'Left'}");
         assertThat(open("A1")).isEqualTo("NOT_RESERVED");
     }
 
@@ -201,7 +201,7 @@ class RoomDevicesTest {
     void calendarNamesTheHostOnlyOnRequestAndUntilTheEnd() {
         change("/v1/users/" + ALICE, "{'name':'Müller, Alice; 李'}");
         String meeting = reserve(ALICE, 0, GUESTS);
-        lane.by(BOB, meeting + ":answer", "{'accept':true}");
+        lane.postAs(BOB, meeting + ":answer", "{'accept':true}");
         assertThat(fetch(plain).body()).contains("X-WR-CALNAME:Room 102 · Lane").doesNotContain("Alice", "S2021");
         assertThat(fetch(named).body()).doesNotContain("Bob", "S2021");
         assertThat(titles(plain + "?language=de")).containsExactly("Reserviert");
@@ -211,7 +211,7 @@ class RoomDevicesTest {
                 .isEqualTo(end.truncatedTo(ChronoUnit.SECONDS));
 
         open("A1");
-        lane.after(181, meeting, "COMPLETED");
+        lane.advanceAndAwait(181, meeting, "COMPLETED");
         assertThat(titles(named)).containsExactly("Reserved");
         forward(24 * 60);
         assertThat(titles(named)).isEmpty();
@@ -223,10 +223,11 @@ class RoomDevicesTest {
         for (String path : List.of(changedKind, "/v1/roomCalendars/" + key + ".ics", "/v1/roomCalendars/x")) {
             assertThat(fetch(path).body()).contains("DEVICE_KEY_INVALID");
         }
-        String passage = "{'key':'%s','card':'A1','direction':'IN','time':'%s'}".formatted(key, node.one.clock.now());
-        assertThat(said(lane.anybody("/v1/passages", passage))).isEqualTo("DEVICE_KEY_INVALID");
-        for (String other :
-                List.of(lane.key("GATE", ""), create("CALENDAR").get("key").getAsString())) {
+        String passage =
+                "{'key':'%s','card':'A1','direction':'IN','time':'%s'}".formatted(key, node.testNode.clock.now());
+        assertThat(resultOf(lane.postAnonymously("/v1/passages", passage))).isEqualTo("DEVICE_KEY_INVALID");
+        for (String other : List.of(
+                lane.createDeviceKey("GATE", ""), create("CALENDAR").get("key").getAsString())) {
             key = other;
             assertThat(open("A1")).isEqualTo("DEVICE_KEY_INVALID");
         }
@@ -235,8 +236,8 @@ class RoomDevicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"signOut", "erase"})
     void keysAreRevokedSeparatelyAndExpire(String action) {
-        lane.staff("/v1/users/student:api:DOOR:" + action, "{}");
-        lane.staff("/v1/users/student:api:CALENDAR_WITH_NAMES:" + action, "{}");
+        lane.postAsStaff("/v1/users/student:api:DOOR:" + action, "{}");
+        lane.postAsStaff("/v1/users/student:api:CALENDAR_WITH_NAMES:" + action, "{}");
         assertThat(open("A1")).isEqualTo("DEVICE_KEY_INVALID");
         assertThat(fetch(named).statusCode()).isEqualTo(403);
         assertThat(fetch(plain).statusCode()).isEqualTo(200);
@@ -263,7 +264,7 @@ class RoomDevicesTest {
         assertThat(runClient(folder, "an old key", "A1\n")).containsExactly("Refused: 403");
         assertThat(runClient(folder, key, "B2\n\n" + "9".repeat(500) + "\nA1\r\n"))
                 .containsExactly("NOT_RESERVED", "Refused: 400", "RESERVED", "unlocked");
-        assertThat(said(lane.get(ALICE, hers))).isEqualTo("CHECKED_IN");
+        assertThat(resultOf(lane.get(ALICE, hers))).isEqualTo("CHECKED_IN");
     }
 
     private List<String> runClient(Path folder, String itsKey, String cards) throws Exception {
@@ -284,19 +285,19 @@ class RoomDevicesTest {
     }
 
     private int addRoom(String label) {
-        int seat = lane.seat("'area':'Rooms','label':'%s'".formatted(label));
+        int seat = lane.addSeat("'area':'Rooms','label':'%s'".formatted(label));
         change("/v1/seats/" + seat, "{'group_room':true,'people':6}");
         return seat;
     }
 
     private JsonObject create(String kind) {
-        return lane.staff(
+        return lane.postAsStaff(
                 "/v1/deviceKeys",
                 "{'name':'%s','kind':'%s','branch':'Lane','seat_id':%d,'days':3}".formatted(kind, kind, room));
     }
 
     private String createAsBob(String fields) {
-        return lane.by(BOB, "/v1/deviceKeys", "{'name':'Lock','branch':'Lane'," + fields + "}")
+        return lane.postAs(BOB, "/v1/deviceKeys", "{'name':'Lock','branch':'Lane'," + fields + "}")
                 .toString();
     }
 
@@ -310,15 +311,15 @@ class RoomDevicesTest {
     }
 
     private void forward(int minutes) {
-        node.one.clock.forward(Duration.ofMinutes(minutes));
+        node.testNode.clock.advance(Duration.ofMinutes(minutes));
     }
 
     /** Presents a card and returns the reason, after checking that {@code open} agrees with it. */
     private String open(String card) {
-        JsonObject answer = lane.anybody("/v1/door:open", "{'key':'%s','card':'%s'}".formatted(key, card));
+        JsonObject answer = lane.postAnonymously("/v1/door:open", "{'key':'%s','card':'%s'}".formatted(key, card));
         assertThat(answer.has("open") && answer.get("open").getAsBoolean())
-                .isEqualTo(List.of("RESERVED", "LENT").contains(said(answer)));
-        return said(answer);
+                .isEqualTo(List.of("RESERVED", "LENT").contains(resultOf(answer)));
+        return resultOf(answer);
     }
 
     private HttpResponse<String> fetch(String path) {

@@ -11,16 +11,16 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.command.MessagingCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.MessageChannel;
-import dlsms.core.seat.value.UserId;
-import dlsms.feature.loans.TermLibrary;
-import dlsms.feature.messages.SentNotifications;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.loans.AllocationFixture;
+import dlsms.feature.messages.RecordingNotificationSender;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.integration.projection.PostgresUrl;
@@ -62,9 +62,9 @@ class MyDataTest {
         postgres = RealPostgres.start("my-data-test");
         node = WebNode.withPostgres(folder, PostgresUrl.parse(postgres.uri()));
         lane = new LaneLibrary(node);
-        int seat = lane.seat("'area':'Hall','label':'H7'");
-        int room = lane.seat("'area':'Rooms','label':'R1','people':4");
-        lane.rules("'no_shows_max':3,'no_show_days':30,'pause_days':7,'week_minutes_max':3000");
+        int seat = lane.addSeat("'area':'Hall','label':'H7'");
+        int room = lane.addSeat("'area':'Rooms','label':'R1','people':4");
+        lane.setRules("'no_shows_max':3,'no_show_days':30,'pause_days':7,'week_minutes_max':3000");
         useSeats(seat);
         meetOthers(seat, room);
         borrow();
@@ -75,35 +75,35 @@ class MyDataTest {
     }
 
     private static void useSeats(int seat) {
-        lane.after(16, lane.reserve(ALICE, seat), "NO_SHOW");
+        lane.advanceAndAwait(16, lane.reserve(ALICE, seat), "NO_SHOW");
         lane.setCard(ALICE, "04A1");
         String visit = lane.reserve(ALICE, seat);
-        lane.anybody(
+        lane.postAnonymously(
                 "/v1/passages",
                 "{'key':'%s','card':'04A1','direction':'IN','time':'%s'}"
-                        .formatted(lane.key("GATE", ""), node.one.clock.now()));
-        lane.by(ALICE, visit + ":checkIn", "{}");
-        node.one.clock.forward(Duration.ofMinutes(90));
-        lane.by(ALICE, visit + ":end", "{}");
+                        .formatted(lane.createDeviceKey("GATE", ""), node.testNode.clock.now()));
+        lane.postAs(ALICE, visit + ":checkIn", "{}");
+        node.testNode.clock.advance(Duration.ofMinutes(90));
+        lane.postAs(ALICE, visit + ":end", "{}");
     }
 
     private static void meetOthers(int seat, int room) {
         String guests = ",'guests':['S2021001','S2021003']";
         String over = LaneLibrary.path(lane.reserve(BOB, room, Duration.ofHours(5), guests));
-        lane.by(CHARLIE, over + ":answer", "{'accept':true}");
-        lane.by(BOB, over + ":cancel", "{}");
+        lane.postAs(CHARLIE, over + ":answer", "{'accept':true}");
+        lane.postAs(BOB, over + ":cancel", "{}");
         String open = LaneLibrary.path(lane.reserve(BOB, room, Duration.ofHours(9), guests));
-        lane.by(ALICE, open + ":answer", "{'accept':true}");
+        lane.postAs(ALICE, open + ":answer", "{'accept':true}");
         String taken = lane.reserve(DIANA, seat);
-        lane.by(ALICE, "/v1/waitlist", "{'seat_id':%d}".formatted(seat));
-        lane.staff(taken + ":cancel", "{'reason':'Diana is ill'}");
+        lane.postAs(ALICE, "/v1/waitlist", "{'seat_id':%d}".formatted(seat));
+        lane.postAsStaff(taken + ":cancel", "{'reason':'Diana is ill'}");
     }
 
     private static void borrow() {
-        var term = new TermLibrary(node);
+        var term = new AllocationFixture(node);
         List<Integer> lockers = term.lockers("L01-L02");
         term.apply(ALICE, term.announce(lockers.subList(0, 1)), lockers.subList(0, 1));
-        LocalDate today = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
         term.staff(
                 "/v1/loans",
                 "{'place_id':%d,'user':'1','first_day':'%s','last_day':'%s'}"
@@ -112,20 +112,21 @@ class MyDataTest {
 
     private static void getMessages() {
         String browser = "{'endpoint':'%sprivate-path','p256dh':'private-key','auth':'private-auth'}";
-        lane.by(ALICE, "/v1/users/me/pushSubscriptions", browser.formatted(SentNotifications.PUSH_SERVICE));
-        String hash = ok(node.one
+        lane.postAs(
+                ALICE, "/v1/users/me/pushSubscriptions", browser.formatted(RecordingNotificationSender.PUSH_SERVICE));
+        String hash = ok(node.testNode
                         .gateway
                         .read(system(), state -> state.user(new UserId(ALICE)))
                         .join())
                 .orElseThrow()
                 .passwordHash();
         var identity = new ExternalIdentity("https://login.uni.example", "a-4711");
-        propose(new SeatCommand.LinkPerson(identity, "S2021001", "Alice", UserChange.NONE, hash));
+        propose(new LibraryCommand.LinkPerson(identity, "S2021001", "Alice", UserChange.NONE, hash));
         for (int user : List.of(ALICE, CHARLIE)) {
-            PersonalNotice notice = ok(node.one
+            PersonalNotice notice = ok(node.testNode
                             .useCases
                             .noticeList()
-                            .of(system(), new UserId(user))
+                            .list(system(), new UserId(user))
                             .join())
                     .getFirst();
             var mail = new QueuedMessage(
@@ -138,8 +139,8 @@ class MyDataTest {
         return Call.bySystem("", TIMEOUT);
     }
 
-    private static void propose(SeatCommand command) {
-        ok(node.one.gateway.propose(system(), command, answer -> true).join());
+    private static void propose(LibraryCommand command) {
+        ok(node.testNode.gateway.propose(system(), command, answer -> true).join());
     }
 
     private static <T> T ok(Result<T> result) {

@@ -5,39 +5,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.AccountFlag;
-import dlsms.core.seat.Announcement;
-import dlsms.core.seat.Application;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Loan;
-import dlsms.core.seat.LoanKey;
-import dlsms.core.seat.LoanNews;
-import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.LocalPeriod;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.QueuedMessage;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.User;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.UserSet;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.Application;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.LocalPeriod;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.UserSet;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.loans.ApplicationView;
 import dlsms.feature.loans.Loans;
 import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Waitlist;
-import dlsms.integration.projection.PersonalAudit;
+import dlsms.integration.projection.PersonalAuditRow;
 import dlsms.wire.v1.PersonalData;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -95,14 +95,14 @@ class PersonalDataTest {
     private static final Map<String, Object> CHOSEN = Map.of(
             "Profile.texts",
             Stream.of(ProfileField.values()).map(ProfileField::name).toList(),
-            "AccountStanding.flags",
+            "AccountDetails.flags",
             List.of(AccountFlag.values()),
             "PersonalNotice.kind",
             PersonalNotice.Kind.CANCELLED,
             "EmptyReport.isOpen",
             false,
-            "LoanNews.step",
-            LoanNews.Step.PLACE_LOST,
+            "LoanUpdate.step",
+            LoanUpdate.Step.PLACE_LOST,
             "LoanKey.state",
             LoanKey.State.OUT);
 
@@ -117,27 +117,27 @@ class PersonalDataTest {
                 .map(line -> line.split(" +", 2))
                 .forEach(parts -> listed.put(parts[0], parts[1]));
         User user = full(User.class);
-        var seat = new Seat(new SeatId(1), "Main", "Hall", true, true, false, "H1", SeatDetails.USUAL);
-        var own = new StoredData.Listed(
+        var seat = new Seat(new SeatId(1), "Main", "Hall", true, true, false, "H1", SeatDetails.DEFAULT);
+        var own = new PersonalDataCollector.ReservationListing(
                 List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user))), true);
-        var found = new StoredData.Found(
+        var found = new PersonalDataCollector.PersonalRecords(
                 user,
                 own,
                 own,
-                List.of(new Waitlist.Waiting(full(WaitlistEntry.class), user, 1)),
-                List.of(new DailyDraws.Entered(
+                List.of(new Waitlist.EntryView(full(WaitlistEntry.class), user, 1)),
+                List.of(new DailyDraws.EntryView(
                         full(DrawEntry.class), NOW, List.of("S2"), Optional.of(new Slot(NOW, NOW.plusSeconds(120))))),
                 List.of(full(PersonalNotice.class)),
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),
                 lending(user),
                 new RetentionPeriods(0, 0, 0));
-        var row = new PersonalAudit(NOW, "Cancelled", PersonalAudit.By.LIBRARY, "text", "reason");
-        var audit = new AuditLog.PersonalRows(true, new PersonalAudit.Rows(List.of(row), true));
-        data = PersonalDataMessages.of(new PersonalFiles.File(found, audit), NOW);
+        var row = new PersonalAuditRow(NOW, "Cancelled", PersonalAuditRow.ActorKind.LIBRARY, "text", "reason");
+        var audit = new AuditLog.PersonalRows(true, new PersonalAuditRow.Rows(List.of(row), true));
+        data = PersonalDataProtos.of(new PersonalDataExports.Export(found, audit), NOW);
     }
 
-    private StoredData.Lending lending(User user) throws ReflectiveOperationException {
+    private PersonalDataCollector.LoanRecords lending(User user) throws ReflectiveOperationException {
         var place = new LoanPlace(1, "Main", "Hall", "L1", LoanPlace.Kind.LOCKER, Optional.empty(), false);
         var application = new ApplicationView(
                 full(Application.class),
@@ -146,7 +146,7 @@ class PersonalDataTest {
                 Optional.of(place),
                 new ApplicationView.Rank(1, 0),
                 Optional.of(user));
-        return new StoredData.Lending(
+        return new PersonalDataCollector.LoanRecords(
                 List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW, false)),
                 List.of(application),
                 true);
@@ -157,8 +157,8 @@ class PersonalDataTest {
         Set<String> stored = new TreeSet<>(fields);
         stored.addAll(kinds(StateRecord.class).toList());
         for (String name : List.of(
-                "core.seat.ProfileField",
-                "core.seat.AccountFlag",
+                "core.model.ProfileField",
+                "core.model.AccountFlag",
                 "core.storage.ColumnFamily",
                 "core.storage.MetaKey")) {
             Class<?> type = Class.forName("dlsms." + name);

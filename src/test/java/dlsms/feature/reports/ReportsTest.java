@@ -2,24 +2,24 @@ package dlsms.feature.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.codec.NamesCodec;
+import dlsms.core.codec.NameRetentionCodec;
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.Hours;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.ReservationFigures;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.ReservationFigures;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ class ReportsTest {
             seat -> CALENDAR);
 
     private static Seat seat(int id, boolean closed) {
-        return new Seat(new SeatId(id), "Main", "Silent", false, false, closed, "", SeatDetails.USUAL);
+        return new Seat(new SeatId(id), "Main", "Silent", false, false, closed, "", SeatDetails.DEFAULT);
     }
 
     private static Instant hour(int local) {
@@ -80,7 +80,7 @@ class ReportsTest {
                         ? Optional.empty()
                         : Optional.of(hour(from).plus(Duration.ofMinutes(camePastMinutes))),
                 Optional.empty(),
-                ReservationDetails.USUAL);
+                ReservationDetails.DEFAULT);
     }
 
     private SeatMinutes at(int hour) {
@@ -97,11 +97,12 @@ class ReportsTest {
     @Test
     void exportHasOneRowPerHourOrPerArea() {
         var day = LocalDate.of(2026, 12, 7);
-        var all = new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS, false);
-        assertThat(lines(ReportTables.HOURS.file(all, false)))
+        var all =
+                new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS_OPEN, false);
+        assertThat(lines(ReportTable.HOURS.file(all, false)))
                 .hasSize(5)
                 .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes,lent_minutes");
-        assertThat(lines(ReportTables.AREAS.file(all, false)))
+        assertThat(lines(ReportTable.AREAS.file(all, false)))
                 .hasSize(2)
                 .last()
                 .asString()
@@ -111,23 +112,24 @@ class ReportsTest {
     @Test
     void figuresInAWorkbookAreNumbers() throws IOException {
         var day = LocalDate.of(2026, 12, 7);
-        var all = new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS, false);
-        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(ReportTables.AREAS.file(all, true)))) {
+        var all =
+                new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS_OPEN, false);
+        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(ReportTable.AREAS.file(all, true)))) {
             Row area = workbook.getFirstSheet().read().getLast();
             assertThat(area.getCell(0).getType()).isEqualTo(CellType.STRING);
             assertThat(area.getCell(7).asNumber()).isEqualByComparingTo("480");
         }
-        assertThat(ReportTables.values()).allMatch(table -> table.file(all, true).length > 0);
+        assertThat(ReportTable.values()).allMatch(table -> table.file(all, true).length > 0);
     }
 
     @Test
     void lentTimeIsCountedSeparatelyFromOpenTime() {
         List<Slot> twice = List.of(new Slot(hour(-100), hour(9)), new Slot(hour(11), hour(33)));
         List<Seat> seats = List.of(
-                seat(1, false).lent(twice),
-                seat(2, false).lent(List.of(new Slot(hour(-5), hour(500)))),
-                seat(3, true).lent(twice),
-                seat(4, false).lent(List.of(new Slot(hour(-50), hour(0)))));
+                seat(1, false).withLentPeriods(twice),
+                seat(2, false).withLentPeriods(List.of(new Slot(hour(-5), hour(500)))),
+                seat(3, true).withLentPeriods(twice),
+                seat(4, false).withLentPeriods(List.of(new Slot(hour(-50), hour(0)))));
         var days = new BranchReport(new Slot(MIDNIGHT, hour(48)), hour(24), seats, seat -> CALENDAR);
         var area = days.areas().getFirst();
         assertThat(List.of(area.seats(), area.lentSeats())).containsExactly(2, 3);
@@ -145,12 +147,12 @@ class ReportsTest {
 
     @Test
     void reportShowsTheMedianWaitingTime() {
-        assertThat(report.areas().getFirst().waited()).isEmpty();
+        assertThat(report.areas().getFirst().medianWait()).isEmpty();
         for (int minutes : new int[] {90, 5, 20}) {
-            report.add(new NamesCommand.Wait(new SeatId(1), hour(10), minutes));
+            report.add(new NameRetentionCommand.Wait(new SeatId(1), hour(10), minutes));
         }
-        assertThat(report.areas().getFirst().told()).isEqualTo(3);
-        assertThat(report.areas().getFirst().waited()).contains(Duration.ofMinutes(20));
+        assertThat(report.areas().getFirst().notifiedCount()).isEqualTo(3);
+        assertThat(report.areas().getFirst().medianWait()).contains(Duration.ofMinutes(20));
     }
 
     @Test
@@ -166,22 +168,22 @@ class ReportsTest {
                         area.total().used()))
                 .containsExactly(480L, 90L, 90L);
         assertThat(morning.days()).containsOnlyKeys(LocalDate.of(2026, 6, 29));
-        assertThat(area.reservedSeats().lengths()).containsExactly(Duration.ofMinutes(90));
+        assertThat(area.reservedSeats().histogram()).containsExactly(Duration.ofMinutes(90));
     }
 
     @Test
     void backToBackReservationsCountAsOneOccupiedSeat() {
-        var counts = new SeatCounts(new Slot(hour(8), hour(12)));
+        var counts = new ConcurrentSeatCounter(new Slot(hour(8), hour(12)));
         assertThat(counts.peak()).isEmpty();
         take(counts, 10, 14);
         take(counts, 6, 10);
         take(counts, 9, 10);
         take(counts, 13, 14);
-        assertThat(counts.peak()).contains(new SeatCounts.Peak(2, hour(9)));
-        assertThat(counts.lengths()).containsExactly(Duration.ofHours(3), Duration.ofHours(1));
+        assertThat(counts.peak()).contains(new ConcurrentSeatCounter.Peak(2, hour(9)));
+        assertThat(counts.histogram()).containsExactly(Duration.ofHours(3), Duration.ofHours(1));
     }
 
-    private static void take(SeatCounts counts, int from, int until) {
+    private static void take(ConcurrentSeatCounter counts, int from, int until) {
         counts.change(hour(from), 1);
         counts.change(hour(until), -1);
     }
@@ -196,20 +198,21 @@ class ReportsTest {
                 MIDNIGHT,
                 Optional.empty(),
                 Optional.empty(),
-                ReservationDetails.USUAL);
+                ReservationDetails.DEFAULT);
     }
 
     @Test
     void overnightReservationGivesTheSameReportFromDailyTotals() {
         Reservation night = reservation(1, 22, 27, Status.COMPLETED, 12);
-        var sums = new DayTotals.Sums();
-        new ReservationFigures(CALENDAR, hour(99), sums.of(new Scope("Main", "Silent"))).add(night);
+        var sums = new DayTotals.Accumulator();
+        new ReservationFigures(CALENDAR, hour(99), sums.tallyFor(new Scope("Main", "Silent"))).add(night);
         for (Slot period :
                 List.of(new Slot(hour(0), hour(24)), new Slot(hour(24), hour(48)), new Slot(hour(0), hour(48)))) {
             var named = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
             var nameless = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
             named.add(night);
-            sums.all().forEach(day -> nameless.add(NamesCodec.decode(NamesCodec.encode(day)), CALENDAR));
+            sums.all()
+                    .forEach(day -> nameless.add(NameRetentionCodec.decode(NameRetentionCodec.encode(day)), CALENDAR));
             assertThat(nameless.areas()).usingRecursiveComparison().isEqualTo(named.areas());
             assertThat(nameless.inUse().peak())
                     .isPresent()
@@ -276,7 +279,7 @@ class ReportsTest {
                 taken,
                 Optional.of(taken),
                 Optional.empty(),
-                ReservationDetails.USUAL));
+                ReservationDetails.DEFAULT));
         assertThat(at(8).reserved()).isEqualTo(15 + 40);
         assertThat(at(8).used()).isEqualTo(40);
     }

@@ -1,6 +1,6 @@
 package dlsms.feature.reports;
 
-import static dlsms.feature.reports.ReportHistory.ATTIC;
+import static dlsms.feature.reports.ReportScenario.ATTIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the staff's report page on a {@link ReportHistory}. The expected figures were derived from that scenario
+ * Tests the staff's report page on a {@link ReportScenario}. The expected figures were derived from that scenario
  * independently of the report code.
  */
 @NeedsBrowser
@@ -37,11 +37,11 @@ class StaffReportsTest {
 
     private static WebNode node;
     private static Browser browser;
-    private static ReportHistory history;
+    private static ReportScenario history;
 
     @BeforeAll
     static void start() throws Exception {
-        history = new ReportHistory(node);
+        history = new ReportScenario(node);
         String logo = Base64.getEncoder().encodeToString(LOGO.getBytes(StandardCharsets.UTF_8));
         history.change("/v1/library", "{'name':'Arts & <Letters>','logo':'data:image/svg+xml;base64," + logo + "'}");
         Librarian.signIn(node, browser);

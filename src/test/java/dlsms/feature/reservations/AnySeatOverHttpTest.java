@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests any seat that fits and the daily draw on a real node. */
-class AnySeatOverHttpTest extends OnOneNode {
+class AnySeatOverHttpTest extends SingleNodeTestBase {
 
     private static final String ANY = "/v1/reservations:any";
     private static final String ENTRIES = "/v1/drawEntries";
@@ -96,8 +96,8 @@ class AnySeatOverHttpTest extends OnOneNode {
         assertThat(read(ALICE, DRAWS + "/" + day)).contains("'OPEN'", "'entries':2");
         assertThat(read(BOB, "/v1/users/me/drawEntries")).contains("'seat_id':3");
 
-        node.one.clock.forward(Duration.between(
-                node.one.clock.now(), Instant.parse(entry.get("draw_time").getAsString())));
+        node.testNode.clock.advance(Duration.between(
+                node.testNode.clock.now(), Instant.parse(entry.get("draw_time").getAsString())));
 
         await().untilAsserted(() -> assertThat(read(ALICE, "/v1/users/me/notices") + read(BOB, "/v1/users/me/notices"))
                 .containsOnlyOnce("DRAW_WON")

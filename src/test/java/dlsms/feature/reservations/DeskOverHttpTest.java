@@ -7,7 +7,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,13 +17,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lists that branch staff use at the desk. */
-class DeskOverHttpTest extends OnOneNode {
+class DeskOverHttpTest extends SingleNodeTestBase {
 
     private Instant now;
 
     @BeforeEach
     void prepare() throws Exception {
-        now = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
+        now = node.testNode.clock.now().truncatedTo(ChronoUnit.SECONDS);
     }
 
     private Instant minutes(int fromNow) {
@@ -40,7 +40,7 @@ class DeskOverHttpTest extends OnOneNode {
 
     @Test
     void stoppingNodeRespondsWithNotReady() {
-        node.stops();
+        node.beginShutdown();
 
         HttpResponse<String> answer = node.send(node.by(ALICE, "/v1/reservations"));
 

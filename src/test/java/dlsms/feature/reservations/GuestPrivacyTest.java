@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,11 +31,11 @@ class GuestPrivacyTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        node = new WebNode(OneNode.ofTheFirstLevel(folder));
+        node = new WebNode(TestNode.atFirstLevel(folder));
         // Only level 0 accepts IDs that look alike.
         student(node, "twin");
         student(node, "TWIN");
-        node.one.raiseTo(Level.NEWEST);
+        node.testNode.raiseTo(Level.NEWEST);
         staff = JsonCalls.staff(node);
     }
 
@@ -54,7 +54,7 @@ class GuestPrivacyTest {
     }
 
     private String request(String more) {
-        Instant start = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         return "{'seat_id':%d,'start_time':'%s','end_time':'%s',%s}"
                 .formatted(room, start, start.plusSeconds(3_600), more);
     }
@@ -172,8 +172,8 @@ class GuestPrivacyTest {
 
     @Test
     void personNamedTwiceIsOneGuestBelowLevelThree(@TempDir Path folder) throws IOException {
-        try (var old = new WebNode(OneNode.ofTheFirstLevel(folder))) {
-            old.one.raiseTo(Level.TWO);
+        try (var old = new WebNode(TestNode.atFirstLevel(folder))) {
+            old.testNode.raiseTo(Level.TWO);
             account(old, "both", "{'email':'both@example.org'}");
             room = 1;
 

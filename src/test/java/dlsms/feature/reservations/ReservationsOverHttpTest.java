@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -20,13 +20,13 @@ import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ReservationsOverHttpTest extends OnOneNode {
+class ReservationsOverHttpTest extends SingleNodeTestBase {
 
     private Instant now;
 
     @BeforeEach
     void prepare() throws Exception {
-        now = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
+        now = node.testNode.clock.now().truncatedTo(ChronoUnit.SECONDS);
     }
 
     private String slot(int seat, int fromMinutes, int untilMinutes) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests retries of writes whose input means something else, or nothing, after the first attempt. */
-class RetriedWritesTest extends OnOneNode {
+class RetriedWritesTest extends SingleNodeTestBase {
 
     private JsonCalls staff;
     private JsonCalls host;
@@ -31,7 +31,7 @@ class RetriedWritesTest extends OnOneNode {
         room = staff.ok("POST /v1/branches/Lane/seats", "{'area':'A','features':['group_room'],'people':6}")
                 .get("id")
                 .getAsInt();
-        Instant start = node.one.clock.now().plusSeconds(86_400);
+        Instant start = node.testNode.clock.now().plusSeconds(86_400);
         times = "'start_time':'%s','end_time':'%s'".formatted(start, start.plusSeconds(3_600));
     }
 

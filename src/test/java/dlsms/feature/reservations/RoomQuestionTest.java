@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dlsms.core.seat.value.Level;
+import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
-import dlsms.service.OneNode;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,11 +33,11 @@ class RoomQuestionTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = new WebNode(OneNode.ofTheFirstLevel(folder));
-        node.one.raiseTo(Level.TWO);
+        node = new WebNode(TestNode.atFirstLevel(folder));
+        node.testNode.raiseTo(Level.TWO);
         staff = JsonCalls.staff(node);
         host = JsonCalls.student(node, "host");
-        start = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         room = addRoom("Rooms");
     }
 
@@ -53,7 +53,7 @@ class RoomQuestionTest {
     }
 
     private void ask() {
-        node.one.raiseTo(Level.NEWEST);
+        node.testNode.raiseTo(Level.NEWEST);
         assertThat(staff.ok(SET_RULES, "{'branch':'Main Library','area':'Rooms','room_question':' 用途？ Why; how,who '}")
                         .get("room_question")
                         .getAsString())

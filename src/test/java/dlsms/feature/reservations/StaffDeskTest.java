@@ -49,7 +49,7 @@ class StaffDeskTest {
     }
 
     private static int reserve(int user, int seat, Duration length) {
-        Instant now = node.one.clock.now().truncatedTo(ChronoUnit.MINUTES);
+        Instant now = node.testNode.clock.now().truncatedTo(ChronoUnit.MINUTES);
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(user, seat, now, now.plus(length));
         var made = Librarian.ask(node, post(node.byStaff("/v1/reservations"), body));
@@ -261,7 +261,7 @@ class StaffDeskTest {
         JsonObject now = newestOf(4);
         assertThat(now.get("seat_id").getAsInt()).isEqualTo(5);
         assertThat(Instant.parse(now.get("end_time").getAsString()))
-                .isAfter(node.one.clock.now().plus(Duration.ofHours(2)));
+                .isAfter(node.testNode.clock.now().plus(Duration.ofHours(2)));
         assertThat(node.send(node.byStaff("/v1/users/4/notices")).body()).contains("The lamp is broken");
     }
 

@@ -39,7 +39,8 @@ class StudentChangesTest {
     void start() throws Exception {
         alice.furnish(HALL);
         alice.changeArea(HALL, "{\"floor\":\"2\"}");
-        soon = LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC).plusDays(2);
+        soon = LocalDate.ofInstant(alice.node.testNode.clock.now(), ZoneOffset.UTC)
+                .plusDays(2);
     }
 
     private static Instant at(LocalDate day, int hour) {
@@ -263,7 +264,7 @@ class StudentChangesTest {
     @Test
     @Tier.Release
     void studentReservesChangesAndUndoesWithTheKeyboard() {
-        int fromNoon = alice.node.one.clock.now().atZone(ZoneOffset.UTC).getHour() - 12;
+        int fromNoon = alice.node.testNode.clock.now().atZone(ZoneOffset.UTC).getHour() - 12;
         String hours = "{\"time_zone\":\"Etc/GMT%+d\",\"week\":[{\"days\":%s,\"opens\":\"08:00\",\"closes\":\"%s\"}]}";
         String days = new Gson().toJson(DayOfWeek.values());
         alice.staff("/v1/openingHours:set", hours.formatted(fromNoon, days, "11:00"));
@@ -319,7 +320,7 @@ class StudentChangesTest {
         browser.press(".mine .options");
         browser.pressText("Cancel");
         browser.awaitNo(".mine");
-        Instant now = alice.node.one.clock.now();
+        Instant now = alice.node.testNode.clock.now();
         Instant free = Instant.ofEpochSecond((now.getEpochSecond() / 900 + 4) * 900);
         for (int seat = A1 + 1; seat < A1 + 24; seat++) {
             alice.othersTake(seat, now, seat == A1 + 9 ? Duration.between(now, free) : Duration.ofHours(3));

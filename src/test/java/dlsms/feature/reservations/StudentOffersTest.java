@@ -29,7 +29,7 @@ class StudentOffersTest {
     @Test
     void offerCanBeAcceptedWhileViewingAnotherBranch() {
         alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
-        Instant start = alice.node.one.clock.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.HOURS);
+        Instant start = alice.node.testNode.clock.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.HOURS);
         String wish = "{\"user\":\"%d\",\"seat_id\":%d,\"%s\":\"%s\",\"%s\":\"%s\"}";
         Instant end = start.plusSeconds(3_600);
         var taken = JsonParser.parseString(

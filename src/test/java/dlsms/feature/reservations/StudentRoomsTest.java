@@ -208,7 +208,7 @@ class StudentRoomsTest {
         int id = reservation().get("id").getAsInt();
         alice.staff("/v1/reservations/" + id + ":decide", "{\"approve\":true}");
         browser.await(".mine", "Approved by the library.");
-        alice.open(alice.node.link(BOB, ActionLink.Action.DECLINE_INVITATION, id, now().plusSeconds(3_600)));
+        alice.open(alice.node.actionLink(BOB, ActionLink.Action.DECLINE_INVITATION, id, now().plusSeconds(3_600)));
         browser.await(".state", "You are invited");
         browser.pressText("Decline");
         browser.await(".state", "You have declined.");
@@ -294,7 +294,7 @@ class StudentRoomsTest {
     }
 
     private Instant now() {
-        return alice.node.one.clock.now();
+        return alice.node.testNode.clock.now();
     }
 
     private ZoneId zone() {

@@ -7,7 +7,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
-class WaitlistOverHttpTest extends OnOneNode {
+class WaitlistOverHttpTest extends SingleNodeTestBase {
 
     private JsonObject joinWaitlist(String wish) {
         return json(node.send(post(node.by(BOB, "/v1/waitlist"), "{" + wish + "}")));
@@ -33,7 +33,7 @@ class WaitlistOverHttpTest extends OnOneNode {
     @Test
     void waitingUserGetsOneNoticeWithTheReasonWhenTheDayIsClosed() {
         LocalDate day =
-                LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(3);
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).plusDays(3);
         Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
         String slot = span(start).replace("desired_time", "start_time").replace("desired_end_time", "end_time");
         node.send(post(node.by(ALICE, "/v1/reservations"), "{\"seat_id\":3," + slot + "}"));
@@ -71,7 +71,7 @@ class WaitlistOverHttpTest extends OnOneNode {
 
     @Test
     void waitlistEntryForThePastIsRefused() {
-        Instant over = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(600);
+        Instant over = node.testNode.clock.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(600);
         assertThat(joinWaitlist("\"seat_id\":3,\"desired_time\":\"" + over + "\"")
                         .get("reason")
                         .getAsString())

@@ -1,16 +1,16 @@
 package dlsms.feature.seats;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.servers.RealRedis;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ public final class CacheBench implements Runnable {
         try (var node = node(variant, redis)) {
             String branch = "Branch of " + seats;
             for (int i = 0; i < seats; i++) {
-                var seat = new SeatCommand.AddSeat(branch, "Area " + i / 25, i % 2 == 0, i % 3 == 0, false);
+                var seat = new LibraryCommand.AddSeat(branch, "Area " + i / 25, i % 2 == 0, i % 3 == 0, false);
                 value(node.useCases.seats().add(call(), seat).join());
             }
             for (int clients : new int[] {1, 64}) {
@@ -88,35 +88,35 @@ public final class CacheBench implements Runnable {
         }
     }
 
-    private static OneNode node(Variant variant, RealRedis redis) {
+    private static TestNode node(Variant variant, RealRedis redis) {
         try {
             Path folder = Files.createTempDirectory(Path.of("target"), "cache-bench");
             if (variant.localBytes().isEmpty()) {
-                return OneNode.cached(folder, OneNode.NO_ROOM);
+                return TestNode.withCache(folder, TestNode.NO_CACHE);
             }
             var usual = CacheSettings.DEFAULT;
             var settings = new CacheSettings(
                     REDIS_TIMEOUT,
-                    usual.settle(),
+                    usual.settleTime(),
                     usual.ttl(),
                     variant.localBytes().get(),
                     usual.answerBytesMax(),
-                    usual.storesMax());
+                    usual.concurrentStoresMax());
             var address = RedisAddress.of(redis.uri(), Optional.empty());
-            return OneNode.cached(folder, new AnswerCache.Settings(Optional.of(address), settings));
+            return TestNode.withCache(folder, new AnswerCache.Settings(Optional.of(address), settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     // Returns the number of cache misses. Apart from the first, one occurs each minute, when the Redis key expires.
-    private static long made(OneNode node, Variant variant) {
-        return variant.localBytes().isPresent() ? node.cache().figures().misses() : 0;
+    private static long made(TestNode node, Variant variant) {
+        return variant.localBytes().isPresent() ? node.cache().statistics().misses() : 0;
     }
 
     private record Measured(Recorder nanos, Duration took, Duration cpu) {}
 
-    private static Measured load(OneNode node, String branch, int clients, int seconds) {
+    private static Measured load(TestNode node, String branch, int clients, int seconds) {
         var recorder = new Recorder(DIGITS);
         var free = new Semaphore(clients);
         var filter = new Seats.Filter(branch, "", Optional.empty(), Optional.empty(), false, List.of(), false);

@@ -3,20 +3,20 @@ package dlsms.feature.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Times;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Times;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.servers.RealRedis;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class CachedSeatsTest {
     @TempDir
     private Path folder;
 
-    private OneNode one;
+    private TestNode one;
     private Seats plain;
 
     @BeforeAll
@@ -67,9 +67,9 @@ class CachedSeatsTest {
         var settings =
                 new CacheSettings(Duration.ofSeconds(5), Duration.ZERO, Duration.ofSeconds(60), 8 << 20, 1 << 20, 128);
         var address = Optional.of(RedisAddress.of(redis.uri(), Optional.empty()));
-        one = OneNode.cached(folder, new AnswerCache.Settings(address, settings));
-        plain = new Seats(one.gateway, OneNode.withoutRoom());
-        await().atMost(SOON).until(() -> one.cache().figures().redis().connected());
+        one = TestNode.withCache(folder, new AnswerCache.Settings(address, settings));
+        plain = new Seats(one.gateway, TestNode.disabledCache());
+        await().atMost(SOON).until(() -> one.cache().statistics().redis().connected());
     }
 
     @AfterEach
@@ -84,12 +84,12 @@ class CachedSeatsTest {
         for (int round = 0; round < 300; round++) {
             switch (random.nextInt(4)) {
                 case 0 -> reserve(new SeatId(1 + random.nextInt(50)), base.plus(Duration.ofHours(random.nextInt(24))));
-                case 1 -> one.clock.forward(Duration.ofMinutes(random.nextInt(20)));
+                case 1 -> one.clock.advance(Duration.ofMinutes(random.nextInt(20)));
                 default -> {} // no change before the next query
             }
             assertSame(filter(random), window(random, base));
         }
-        var figures = one.cache().figures();
+        var figures = one.cache().statistics();
         assertThat(figures.localHits()).isPositive();
         assertThat(figures.misses()).isPositive();
     }
@@ -101,10 +101,10 @@ class CachedSeatsTest {
         reserve(SEAT, start);
         assertThat(find(ALL)).filteredOn(Seats.SeatView::available).hasSize(50);
         assertThat(find(ALL)).hasSize(50);
-        long hits = one.cache().figures().localHits();
+        long hits = one.cache().statistics().localHits();
         assertThat(hits).isPositive();
 
-        one.clock.forward(Duration.ofMinutes(6));
+        one.clock.advance(Duration.ofMinutes(6));
         assertThat(find(ALL))
                 .filteredOn(view -> !view.available())
                 .extracting(view -> view.seat().id())
@@ -124,7 +124,7 @@ class CachedSeatsTest {
     @Test
     void addingASeatUpdatesTheCachedBranchList() {
         assertThat(branches()).isEqualTo(branches());
-        var command = new SeatCommand.AddSeat("Attic", "Under the roof", true, true, false);
+        var command = new LibraryCommand.AddSeat("Attic", "Under the roof", true, true, false);
         ok(one.useCases.seats().add(call(), command));
 
         assertThat(branches()).extracting(Seats.Branch::name).contains("Attic");
@@ -132,12 +132,12 @@ class CachedSeatsTest {
 
     @Test
     void queryWithAnOverlongBranchNameIsAnsweredButNotCached() {
-        long before = one.cache().figures().localBytes();
+        long before = one.cache().statistics().localBytes();
         var filter =
                 new Seats.Filter("x".repeat(100_000), "", Optional.empty(), Optional.empty(), false, List.of(), false);
 
         assertThat(ok(one.useCases.seats().find(call(), filter, "", ""))).isEmpty();
-        assertThat(one.cache().figures().localBytes()).isEqualTo(before);
+        assertThat(one.cache().statistics().localBytes()).isEqualTo(before);
     }
 
     @Test
@@ -145,7 +145,7 @@ class CachedSeatsTest {
         ok(one.useCases.seats().find(call(), ALL, "2030-01-01 10:00", "2030-01-01T12:00:00Z"));
         ok(one.useCases.seats().find(call(), ALL, "2030-01-01T11:00:00.000+01:00", "2030-01-01 12:00:00"));
 
-        assertThat(one.cache().figures().localHits()).isEqualTo(1);
+        assertThat(one.cache().statistics().localHits()).isEqualTo(1);
     }
 
     @Test

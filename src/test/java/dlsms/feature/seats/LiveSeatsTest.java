@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class LiveSeatsTest extends OnOneNode {
+class LiveSeatsTest extends SingleNodeTestBase {
 
     private static final String LIVE = "/v1/branches/Main%20Library/live";
 
@@ -78,8 +78,8 @@ class LiveSeatsTest extends OnOneNode {
         String body = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(
                         seat,
-                        node.one.clock.now().plusSeconds(60),
-                        node.one.clock.now().plusSeconds(3_600));
+                        node.testNode.clock.now().plusSeconds(60),
+                        node.testNode.clock.now().plusSeconds(3_600));
         assertThat(node.send(post(node.by(ALICE, "/v1/reservations"), body)).statusCode())
                 .isEqualTo(200);
     }
@@ -114,7 +114,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     private void reserveByStaff(int seat, int hour) {
-        var start = node.one.clock.now().plusSeconds(3_600L * hour);
+        var start = node.testNode.clock.now().plusSeconds(3_600L * hour);
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(ALICE, seat, start, start.plusSeconds(3_600));
         assertThat(node.send(post(node.byStaff("/v1/reservations"), body)).statusCode())
@@ -157,7 +157,7 @@ class LiveSeatsTest extends OnOneNode {
         }
 
         @Override
-        public void tell(SeatFeed.Change change) {
+        public void onNotice(SeatFeed.Change change) {
             received.add(change);
         }
     }
@@ -174,7 +174,7 @@ class LiveSeatsTest extends OnOneNode {
             }
             assertThat(slow.received).hasSize(1);
             slow.room = 2;
-            watch.ready();
+            watch.resume();
             await().until(() -> slow.received.size() == 2);
             assertThat(slow.received.getLast().seats())
                     .extracting(view -> view.seat().id().value())
@@ -183,7 +183,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     private CompletableFuture<SeatFeed.Watch> join(SeatFeed.Watcher watcher) {
-        return node.feed.watch("Main Library", node.one.gateway.appliedIndex(), 0, watcher);
+        return node.feed.watch("Main Library", node.testNode.gateway.appliedIndex(), 0, watcher);
     }
 
     @Test
@@ -211,7 +211,7 @@ class LiveSeatsTest extends OnOneNode {
             }
 
             @Override
-            public void tell(SeatFeed.Change change) {
+            public void onNotice(SeatFeed.Change change) {
                 held.join();
             }
         });
@@ -227,7 +227,7 @@ class LiveSeatsTest extends OnOneNode {
 
         var held = holdFeed();
         try {
-            await().until(() -> node.feed.watchers() > size);
+            await().until(() -> node.feed.watcherCount() > size);
             IntStream.rangeClosed(1, 25).forEach(seat -> reserveByStaff(seat, 1));
         } finally {
             held.complete(null);
@@ -249,7 +249,7 @@ class LiveSeatsTest extends OnOneNode {
         var opening = new FutureTask<>(() -> watch(node.by(ALICE, LIVE)));
         try {
             Thread.startVirtualThread(opening);
-            await().until(() -> node.one.useCases.notices().listeners() == 1);
+            await().until(() -> node.testNode.useCases.notices().listenerCount() == 1);
             reserveByStaff(3, 1);
         } finally {
             held.complete(null);
@@ -263,9 +263,9 @@ class LiveSeatsTest extends OnOneNode {
 
     @Test
     void onlyARushWithManyWatchersSlowsTheFeedToOneUpdateASecond() {
-        assertThat(SeatFeed.paceMillis(2, 500)).isEqualTo(152);
-        assertThat(SeatFeed.paceMillis(5_000, 10)).isEqualTo(500);
-        assertThat(SeatFeed.paceMillis(5_000, 40)).isEqualTo(1_000);
+        assertThat(SeatFeed.updateIntervalMillis(2, 500)).isEqualTo(152);
+        assertThat(SeatFeed.updateIntervalMillis(5_000, 10)).isEqualTo(500);
+        assertThat(SeatFeed.updateIntervalMillis(5_000, 40)).isEqualTo(1_000);
     }
 
     @Test
@@ -320,8 +320,8 @@ class LiveSeatsTest extends OnOneNode {
     void disconnectedWatcherIsRemoved() throws Exception {
         try (var events = watch(node.by(ALICE, LIVE))) {
             next(events);
-            assertThat(node.feed.watchers()).isEqualTo(1);
+            assertThat(node.feed.watcherCount()).isEqualTo(1);
         }
-        org.awaitility.Awaitility.await().until(() -> node.feed.watchers() == 0);
+        org.awaitility.Awaitility.await().until(() -> node.feed.watcherCount() == 0);
     }
 }

@@ -1,7 +1,7 @@
 package dlsms.feature.seats;
 
-import static dlsms.feature.seats.MadeUpPictures.firstHalf;
-import static dlsms.feature.seats.MadeUpPictures.noise;
+import static dlsms.feature.seats.SyntheticPictures.firstHalf;
+import static dlsms.feature.seats.SyntheticPictures.noise;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.net.gate.Permits;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.wire.v1.GetPictureFileRequest;
 import dlsms.wire.v1.PictureServiceGrpc;
 import dlsms.wire.v1.SetSeatPictureRequest;
@@ -22,21 +22,21 @@ class PicturesOverGrpcTest {
 
     @Test
     void eachDownloadTakesAPermitAndReleasesIt(@TempDir Path folder) {
-        try (Loopback loopback = Loopback.withSampleData(folder)) {
+        try (GrpcTestNode loopback = GrpcTestNode.withSampleData(folder)) {
             var stub = PictureServiceGrpc.newBlockingStub(loopback.staff().channel());
-            ByteString file = ByteString.copyFrom(MadeUpPictures.noise("png", 4, 3, 1));
+            ByteString file = ByteString.copyFrom(SyntheticPictures.noise("png", 4, 3, 1));
             var upload = SetSeatPictureRequest.newBuilder().setSeatId(1).setContent(file);
             String hash = stub.setSeatPicture(upload.build()).getHash();
             var request = GetPictureFileRequest.newBuilder().setHash(hash).build();
             Permits permits = loopback.api.gate().permits();
-            List<Permit> others = Stream.generate(permits::pictureDownload)
+            List<Permit> others = Stream.generate(permits::acquirePictureDownload)
                     .limit(Limit.PICTURE_DOWNLOADS.max())
                     .toList();
 
             assertThatThrownBy(() -> stub.getPictureFile(request)).hasMessageContaining("pictureDownloadsMax");
-            assertThat(permits.refused(Limit.PICTURE_DOWNLOADS)).isEqualTo(1);
+            assertThat(permits.refusals(Limit.PICTURE_DOWNLOADS)).isEqualTo(1);
 
-            others.getFirst().giveBack();
+            others.getFirst().release();
             assertThat(stub.getPictureFile(request).getData()).isEqualTo(file);
             await().ignoreExceptions()
                     .until(() -> stub.getPictureFile(request).getData().equals(file));

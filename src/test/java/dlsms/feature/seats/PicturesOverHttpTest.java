@@ -1,21 +1,21 @@
 package dlsms.feature.seats;
 
-import static dlsms.feature.seats.MadeUpPictures.noise;
-import static dlsms.feature.seats.MadeUpPictures.ofSize;
-import static dlsms.feature.seats.MadeUpPictures.upload;
+import static dlsms.feature.seats.SyntheticPictures.noise;
+import static dlsms.feature.seats.SyntheticPictures.ofSize;
+import static dlsms.feature.seats.SyntheticPictures.upload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.seat.Picture;
+import dlsms.core.model.Picture;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class PicturesOverHttpTest extends OnOneNode {
+class PicturesOverHttpTest extends SingleNodeTestBase {
 
     private static final String SEAT = "POST /v1/seats/1/picture";
 

@@ -3,15 +3,15 @@ package dlsms.feature.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dlsms.core.seat.Picture;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatDetails;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.SeatQuantity;
-import dlsms.core.seat.SeatReport;
-import dlsms.core.seat.SeatText;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.SeatReport;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,12 +55,12 @@ class SeatListCodecTest {
                                                 new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(90)))),
                                         new Picture(
                                                 new Picture.File("ab", 9, 4, 3), new TreeMap<>(Map.of("de", "Hell"))))
-                                : SeatDetails.USUAL);
+                                : SeatDetails.DEFAULT);
                 views.add(new Seats.SeatView(seat, status, (bits & 8) != 0, times(bits)));
             }
         }
-        assertRoundTrip(new SeatList.Found(views));
-        assertRoundTrip(new SeatList.Found(List.of()));
+        assertRoundTrip(new SeatList.Matches(views));
+        assertRoundTrip(new SeatList.Matches(List.of()));
         assertRoundTrip(new SeatList.Branches(List.of(new Seats.Branch("A", 1, 2, 3), new Seats.Branch("B", 0, 0, 0))));
         assertRoundTrip(new SeatList.Branches(List.of()));
     }
@@ -70,11 +70,11 @@ class SeatListCodecTest {
         var views = new ArrayList<Seats.SeatView>();
         for (int id = 1; id <= 1_000; id++) {
             var seat = new Seat(
-                    new SeatId(id), "b".repeat(100), "a".repeat(100), true, true, false, "", SeatDetails.USUAL);
+                    new SeatId(id), "b".repeat(100), "a".repeat(100), true, true, false, "", SeatDetails.DEFAULT);
             views.add(new Seats.SeatView(seat, Seats.Status.AVAILABLE, true, Optional.empty()));
         }
-        assertThat(codec.encode(new SeatList.Found(views)).length).isLessThan(13_000);
-        assertThat(codec.heapBytes(new SeatList.Found(views))).isGreaterThan(50_000);
+        assertThat(codec.encode(new SeatList.Matches(views)).length).isLessThan(13_000);
+        assertThat(codec.heapBytes(new SeatList.Matches(views))).isGreaterThan(50_000);
     }
 
     @Test
@@ -96,8 +96,8 @@ class SeatListCodecTest {
         Instant noon = Instant.parse("2026-12-18T12:00:00.000001Z");
         var taken = Stream.iterate(noon, from -> from.plusSeconds(3_600))
                 .limit(Integer.bitCount(bits))
-                .map(from ->
-                        new SeatTimes.Taken(new Slot(from, from.plusSeconds(60)), SeatTimes.Why.values()[bits % 4]))
+                .map(from -> new SeatTimes.TakenPeriod(
+                        new Slot(from, from.plusSeconds(60)), SeatTimes.Reason.values()[bits % 4]))
                 .toList();
         return bits == 0
                 ? Optional.empty()

@@ -2,13 +2,13 @@ package dlsms.feature.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,12 +32,12 @@ class SeatListsTest {
 
     private final BlockingQueue<Runnable> pauses = new LinkedBlockingQueue<>();
 
-    private OneNode one;
+    private TestNode one;
     private SeatLists lists;
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        one = OneNode.withSampleData(folder);
+        one = TestNode.withSampleData(folder);
         lists = new SeatLists(one.gateway, one.cache(), pauses::add);
     }
 
@@ -50,18 +50,18 @@ class SeatListsTest {
     void rapidQueriesForALongListShareOneUpToDateResult() throws InterruptedException {
         addSeats(200);
         int before = ask().join();
-        long made = one.cache().figures().misses();
+        long made = one.cache().statistics().misses();
         var waiting = new ArrayList<CompletableFuture<Integer>>();
         for (int more = 1; more <= 5; more++) {
             addSeats(1);
             waiting.add(ask());
         }
         assertThat(waiting).noneMatch(CompletableFuture::isDone);
-        assertThat(one.cache().figures().misses()).isEqualTo(made);
+        assertThat(one.cache().statistics().misses()).isEqualTo(made);
 
         pauses.take().run();
         assertThat(waiting).allSatisfy(answer -> assertThat(answer.join()).isEqualTo(before + 5));
-        assertThat(one.cache().figures().misses()).isEqualTo(made + 1);
+        assertThat(one.cache().statistics().misses()).isEqualTo(made + 1);
     }
 
     @Test
@@ -70,7 +70,7 @@ class SeatListsTest {
         int before = ask().join();
         addSeats(1);
 
-        assertThat(ask(Duration.ofMillis(SeatLists.PAUSE_MILLIS)).thenApply(result -> result instanceof Result.Ok))
+        assertThat(ask(Duration.ofMillis(SeatLists.COOLDOWN_MILLIS)).thenApply(result -> result instanceof Result.Ok))
                 .succeedsWithin(Duration.ofSeconds(20));
         assertThat(before).isGreaterThan(200);
     }
@@ -86,7 +86,7 @@ class SeatListsTest {
 
     private void addSeats(int count) {
         for (int added = 0; added < count; added++) {
-            var command = new SeatCommand.AddSeat("Attic", "Under the roof", true, true, false);
+            var command = new LibraryCommand.AddSeat("Attic", "Under the roof", true, true, false);
             assertThat(one.useCases
                             .seats()
                             .add(call(Duration.ofSeconds(20)), command)
@@ -97,13 +97,13 @@ class SeatListsTest {
 
     private CompletableFuture<Integer> ask() {
         return ask(Duration.ofSeconds(20)).thenApply(result -> switch (result) {
-            case Result.Ok<SeatList>(SeatList.Found(var seats), var basis) -> seats.size();
+            case Result.Ok<SeatList>(SeatList.Matches(var seats), var basis) -> seats.size();
             default -> throw new AssertionError(result);
         });
     }
 
     private CompletableFuture<Result<SeatList>> ask(Duration timeout) {
-        return lists.ask(call(timeout), ALL);
+        return lists.query(call(timeout), ALL);
     }
 
     private static Call call(Duration timeout) {

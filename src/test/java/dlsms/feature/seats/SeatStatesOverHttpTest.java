@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the API shows reported seats, early check-ins, and the side effects of changes by staff. */
-class SeatStatesOverHttpTest extends OnOneNode {
+class SeatStatesOverHttpTest extends SingleNodeTestBase {
 
     private JsonCalls staff;
     private JsonCalls student;
@@ -25,7 +25,7 @@ class SeatStatesOverHttpTest extends OnOneNode {
         seat = staff.ok("POST /v1/branches/Lane/seats", "{'area':'A'}")
                 .get("id")
                 .getAsInt();
-        now = node.one.clock.now();
+        now = node.testNode.clock.now();
     }
 
     private String reserve(Duration ahead) {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,13 +18,13 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SeatsOverHttpTest extends OnOneNode {
+class SeatsOverHttpTest extends SingleNodeTestBase {
 
     private Instant now;
 
     @BeforeEach
     void prepare() throws Exception {
-        now = node.one.clock.now();
+        now = node.testNode.clock.now();
     }
 
     private HttpResponse<String> change(String body) {

@@ -3,7 +3,7 @@ package dlsms.feature.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
-import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.GrpcTestNode;
 import dlsms.wire.v1.CreateReservationRequest;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.Seat;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 class WatchSeatsTest {
 
-    private Loopback loopback;
+    private GrpcTestNode loopback;
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterEach
@@ -35,7 +35,8 @@ class WatchSeatsTest {
     }
 
     private Iterator<SeatsChange> watch(long afterIndex) {
-        return SeatServiceGrpc.newBlockingStub(loopback.student(Loopback.BOB).channel())
+        return SeatServiceGrpc.newBlockingStub(
+                        loopback.student(GrpcTestNode.BOB).channel())
                 .watchSeats(WatchSeatsRequest.newBuilder()
                         .setBranch("Main Library")
                         .setAfterIndex(afterIndex)
@@ -43,8 +44,9 @@ class WatchSeatsTest {
     }
 
     private void reserve(int seat) {
-        long now = loopback.one.clock.now().toEpochMilli();
-        ReservationServiceGrpc.newBlockingStub(loopback.student(Loopback.ALICE).channel())
+        long now = loopback.testNode.clock.now().toEpochMilli();
+        ReservationServiceGrpc.newBlockingStub(
+                        loopback.student(GrpcTestNode.ALICE).channel())
                 .createReservation(CreateReservationRequest.newBuilder()
                         .setSeatId(seat)
                         .setStartTime(Timestamps.fromMillis(now))

@@ -5,7 +5,7 @@ import static dlsms.http.WebNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the library's name, logo and links, which are public and which only staff may change. */
-class LibraryOverHttpTest extends OnOneNode {
+class LibraryOverHttpTest extends SingleNodeTestBase {
 
     private static final String LOGO = "data:image/svg+xml;base64,"
             + "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHdpZHRoPSI0IiBoZWlnaHQ9IjQiLz4=";

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.time.ZoneId;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-class OpeningHoursOverHttpTest extends OnOneNode {
+class OpeningHoursOverHttpTest extends SingleNodeTestBase {
 
     private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
 
@@ -61,7 +61,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     @Test
     void timeWithoutAZoneUsesTheBranchsTimeZone() {
         set("set", "{\"branch\":\"Main Library\",\"time_zone\":\"Asia/Tokyo\"}");
-        LocalDate then = LocalDate.ofInstant(node.one.clock.now(), TOKYO).plusDays(3);
+        LocalDate then = LocalDate.ofInstant(node.testNode.clock.now(), TOKYO).plusDays(3);
         Instant start = then.atTime(14, 0).atZone(TOKYO).toInstant();
         String slot = "{\"start_time\":\"%sT14:00\",\"end_time\":\"%s 15:00\",\"seat_id\":3}".formatted(then, then);
 
@@ -84,7 +84,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
 
     @Test
     void refusalDuringAClosureSaysWhenTheBranchReopens() {
-        LocalDate today = LocalDate.ofInstant(node.one.clock.now(), TOKYO);
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), TOKYO);
         LocalDate then = today.plusDays(3);
         set("set", "{\"time_zone\":\"Asia/Tokyo\"}");
         set("setSpecialDays", "{\"special_days\":[{\"date\":\"%s\",\"reason\":\"Stocktaking <b>\"}]}".formatted(then));
@@ -183,7 +183,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
 
     @Test
     void holidaysCanBePreviewedAndImportedSelectively() {
-        LocalDate first = LocalDate.ofInstant(node.one.clock.now(), TOKYO).plusDays(10);
+        LocalDate first = LocalDate.ofInstant(node.testNode.clock.now(), TOKYO).plusDays(10);
         String events = """
                 BEGIN:VCALENDAR
                 BEGIN:VEVENT

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.service.Result;
 import dlsms.wire.v1.BookingRules;
 import java.util.List;
@@ -15,22 +15,22 @@ public final class RuleFiles {
     private RuleFiles() {}
 
     /** Parses a JSON object or a list of objects. Keys need no quotes, and strings may use single quotes. */
-    public static List<SeatCommand.SetBookingRules> commands(String json) {
+    public static List<LibraryCommand.SetBookingRules> commands(String json) {
         JsonElement file = JsonParser.parseString(json);
         List<JsonElement> places = file.isJsonArray() ? file.getAsJsonArray().asList() : List.of(file);
         return places.stream().map(RuleFiles::command).toList();
     }
 
-    private static SeatCommand.SetBookingRules command(JsonElement place) {
+    private static LibraryCommand.SetBookingRules command(JsonElement place) {
         var message = BookingRules.newBuilder();
         try {
             JsonFormat.parser().merge(place.toString(), message);
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(place.toString(), e);
         }
-        return switch (BookingRulesApi.command(message.build()).flatMap(CheckedRules::of)) {
-            case Result.Ok<SeatCommand.SetBookingRules> fine -> fine.value();
-            case Result.Failed<SeatCommand.SetBookingRules> wrong -> throw new AssertionError(wrong.failure());
+        return switch (BookingRulesApi.command(message.build()).flatMap(BookingRulesValidation::of)) {
+            case Result.Ok<LibraryCommand.SetBookingRules> fine -> fine.value();
+            case Result.Failed<LibraryCommand.SetBookingRules> wrong -> throw new AssertionError(wrong.failure());
         };
     }
 }

@@ -7,7 +7,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -15,11 +15,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the booking rules for users whose clock or time zone differs from the node's. */
-class RulesOverHttpTest extends OnOneNode {
+class RulesOverHttpTest extends SingleNodeTestBase {
 
     @Test
     void startTooFarInThePastIsRefusedWithTheEarliestValidStart() {
-        Instant now = node.one.clock.now();
+        Instant now = node.testNode.clock.now();
         String wanted = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(now.minusSeconds(1_200), now.plusSeconds(3_600));
         JsonObject refused = json(node.send(post(node.by(ALICE, "/v1/reservations"), wanted)));
@@ -27,7 +27,8 @@ class RulesOverHttpTest extends OnOneNode {
         JsonObject details = refused.getAsJsonObject("details");
         assertThat(details.get("check_in_late_minutes").getAsString()).isEqualTo("15");
         Instant earliest = Instant.parse(details.get("possible_from_time").getAsString());
-        assertThat(earliest).isBetween(now.minusSeconds(1), node.one.clock.now().plusSeconds(1));
+        assertThat(earliest)
+                .isBetween(now.minusSeconds(1), node.testNode.clock.now().plusSeconds(1));
 
         assertThat(node.send(post(node.by(ALICE, "/reservations"), wanted)).statusCode())
                 .as("as clients of the original system know it")
@@ -36,7 +37,7 @@ class RulesOverHttpTest extends OnOneNode {
 
     @Test
     void trialCountsOnlyWhatTheChangeCauses() {
-        Instant start = node.one.clock.now().plusSeconds(3_600);
+        Instant start = node.testNode.clock.now().plusSeconds(3_600);
         for (int hours = 1; hours <= 3; hours++) {
             assertThat(reserve(
                             hours,
@@ -86,7 +87,7 @@ class RulesOverHttpTest extends OnOneNode {
     }
 
     private LocalDate inDays(int days) {
-        return LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(days);
+        return LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).plusDays(days);
     }
 
     @Test

@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.BookingRule;
+import dlsms.core.model.BookingRule;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
@@ -74,7 +74,7 @@ class RulesPageTest {
 
     @Test
     void newcomerSetsFourHoursADayAndFifteenMinutesToCheckIn() {
-        Instant start = node.one.clock.now().plusSeconds(600);
+        Instant start = node.testNode.clock.now().plusSeconds(600);
         ask(post(
                 node.by(WebNode.ALICE, "/v1/reservations"),
                 "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"

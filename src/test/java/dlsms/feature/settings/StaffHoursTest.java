@@ -50,7 +50,7 @@ class StaffHoursTest {
     }
 
     private static LocalDate inDays(int days) {
-        return node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(days);
+        return node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(days);
     }
 
     private static String day(LocalDate date) {

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.PresenceCommand;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.service.Call;
@@ -55,7 +55,7 @@ class StaffRulesTest {
         String key = makeScreenKey();
 
         var suspend = new PresenceCommand.SuspendPresence(new Scope("Main Library", SILENT));
-        node.one
+        node.testNode
                 .gateway
                 .propose(Call.bySystem("", Duration.ofSeconds(20)), suspend, answer -> true)
                 .join();
@@ -71,7 +71,7 @@ class StaffRulesTest {
     }
 
     private static void checkInAtTheDesk() {
-        int id = reserve(3, 2, node.one.clock.now(), "");
+        int id = reserve(3, 2, node.testNode.clock.now(), "");
         browser.press(".todo button.name");
         browser.pressText("Check in");
         browser.await(".said", "is checked in at seat");
@@ -111,7 +111,7 @@ class StaffRulesTest {
                 .get("id")
                 .getAsInt();
         node.send(WebNode.patch(node.byStaff("/v1/seats/" + room), "{\"group_room\":true}"));
-        reserve(1, room, node.one.clock.now().plus(Duration.ofDays(3)), "");
+        reserve(1, room, node.testNode.clock.now().plus(Duration.ofDays(3)), "");
 
         String key = makeRoomKey("Create a key for a door lock", room, false);
         JsonObject answer = call(node.request("/v1/door:open"), "{'key':'%s','card':'1'}".formatted(key));
@@ -149,7 +149,7 @@ class StaffRulesTest {
         call(node.byStaff("/v1/users"), "{'student_id':'G1','password':'password123','name':'Gus Guest'}");
         open("seats");
         makeGroupRoom(20);
-        Instant start = node.one.clock.now().plus(Duration.ofHours(3));
+        Instant start = node.testNode.clock.now().plus(Duration.ofHours(3));
         int first = reserve(WebNode.ALICE, 20, start, ",'people':3,'guests':['G1']");
         int second = reserve(WebNode.BOB, 21, start.plusSeconds(3_600), "");
         open("today");

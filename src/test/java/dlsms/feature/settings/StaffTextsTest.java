@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsBrowser
-class StaffTextsTest extends OnOneNode {
+class StaffTextsTest extends SingleNodeTestBase {
 
     @TempDir
     private Path folder;

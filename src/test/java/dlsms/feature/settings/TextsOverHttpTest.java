@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the library's own texts and the translated names of places. */
-class TextsOverHttpTest extends OnOneNode {
+class TextsOverHttpTest extends SingleNodeTestBase {
 
     static final String WELSH = """
         {"language": {"name": "Cymraeg", "direction": "ltr", "formats": "cy-GB"},
@@ -53,7 +53,8 @@ class TextsOverHttpTest extends OnOneNode {
             assertThat(page(path)).contains("lang=\"cy\"").doesNotContain("{{");
         }
         assertThat(upload("cy", download("cy"))).contains("\"unknown_keys\":[]");
-        assertThat(node.one.gateway.machine().ownTexts().getFirst().texts()).hasSize(5);
+        assertThat(node.testNode.gateway.machine().customTexts().getFirst().texts())
+                .hasSize(5);
         staff().ok("DELETE /v1/texts/cy", "");
         assertThat(page("/texts/cy/widget.js")).doesNotContain("Cymraeg");
     }
@@ -61,8 +62,8 @@ class TextsOverHttpTest extends OnOneNode {
     @Test
     void completeFileFitsInOneRequest() {
         node.addLanguage("lb", download("de").replace("\"Deutsch\"", "\"Lëtzebuergesch\""));
-        assertThat(node.one.gateway.translations().choose("lb").section("staff"))
-                .isEqualTo(node.one.gateway.translations().choose("de").section("staff"));
+        assertThat(node.testNode.gateway.translations().choose("lb").section("staff"))
+                .isEqualTo(node.testNode.gateway.translations().choose("de").section("staff"));
         assertThat(staff().get("/v1/auditEntries?query=TextsSet").toString())
                 .contains("text_count")
                 .hasSizeLessThan(2_000);
@@ -76,7 +77,7 @@ class TextsOverHttpTest extends OnOneNode {
         assertThat(upload("Welsh", WELSH)).contains("must be a language tag");
         assertThat(upload("de", "{}")).contains("no known text");
         assertThat(upload("de", " ".repeat(750_001))).contains("languageFileBytesMax");
-        assertThat(node.one.gateway.machine().ownTexts()).isEmpty();
+        assertThat(node.testNode.gateway.machine().customTexts()).isEmpty();
     }
 
     @Test
@@ -87,9 +88,9 @@ class TextsOverHttpTest extends OnOneNode {
         JsonCalls.account(node, "a", "{'staff_of':{'role':'ADMINISTRATOR'}}").ok("PATCH /v1/texts/en", change);
         assertThat(page("/texts/en/widget.js")).contains("shut");
         assertThat(page("/texts/de/widget.js")).doesNotContain("shut");
-        var before = node.one.gateway.translations();
+        var before = node.testNode.gateway.translations();
         JsonCalls.student(node, "s");
-        assertThat(node.one.gateway.translations())
+        assertThat(node.testNode.gateway.translations())
                 .as("after an unrelated write")
                 .isSameAs(before);
         staff().ok("PATCH /v1/texts/en", change.replace("shut", ""));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
-import dlsms.http.OnOneNode;
+import dlsms.http.SingleNodeTestBase;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests a branch that has other shifts at weekends. */
-class WeekdayRulesOverHttpTest extends OnOneNode {
+class WeekdayRulesOverHttpTest extends SingleNodeTestBase {
 
     private static final String WEEKEND = "'branch':'Lane','weekdays':['SATURDAY','SUNDAY']";
     private static final String WEEKDAY_SLOTS = "08:00-13:00, 13:00-18:00, 18:00-22:00";
@@ -33,7 +33,7 @@ class WeekdayRulesOverHttpTest extends OnOneNode {
                 .getAsInt();
         staff.ok("POST /v1/bookingRules:set", "{'branch':'Lane','slots':'%s'}".formatted(WEEKDAY_SLOTS));
         staff.ok("POST /v1/bookingRules:set", "{%s,'slots':'%s'}".formatted(WEEKEND, WEEKEND_SLOTS));
-        saturday = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC)
+        saturday = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC)
                 .plusDays(1)
                 .with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
     }

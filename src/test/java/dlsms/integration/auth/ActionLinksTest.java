@@ -2,17 +2,17 @@ package dlsms.integration.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.NoticeId;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.User;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.ActionLink.Action;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class ActionLinksTest {
     }
 
     private static User user(int id) {
-        return new User(new UserId(id), "s" + id, "", "", Role.STUDENT, Instant.EPOCH, AccountStanding.NEW);
+        return new User(new UserId(id), "s" + id, "", "", Role.STUDENT, Instant.EPOCH, AccountDetails.NEW);
     }
 
     private static PersonalNotice notice(PersonalNotice.Kind kind) {
@@ -48,7 +48,7 @@ class ActionLinksTest {
                 NOON,
                 Optional.empty(),
                 Optional.empty(),
-                ReservationDetails.USUAL);
+                ReservationDetails.DEFAULT);
         return new PersonalNotice(
                 new NoticeId(1, 1),
                 ANN.id(),
@@ -70,11 +70,14 @@ class ActionLinksTest {
     }
 
     private String checkIn() {
-        return text(ActionLinks.of(notice(PersonalNotice.Kind.CHECK_IN_SOON)).getFirst());
+        return text(
+                ActionLinks.linksFor(notice(PersonalNotice.Kind.CHECK_IN_SOON)).getFirst());
     }
 
     private static List<Action> actions(PersonalNotice.Kind kind) {
-        return ActionLinks.of(notice(kind)).stream().map(ActionLink::action).toList();
+        return ActionLinks.linksFor(notice(kind)).stream()
+                .map(ActionLink::action)
+                .toList();
     }
 
     @Test
@@ -90,8 +93,8 @@ class ActionLinksTest {
     @Test
     void linkSurvivesARoundTripAndIsValid() {
         for (PersonalNotice.Kind kind : PersonalNotice.Kind.values()) {
-            for (ActionLink link : ActionLinks.of(notice(kind))) {
-                assertThat(ActionLinks.read(text(link))).contains(link);
+            for (ActionLink link : ActionLinks.linksFor(notice(kind))) {
+                assertThat(ActionLinks.parse(text(link))).contains(link);
                 assertThat(links.isValid(text(link), ANN, NOON)).isTrue();
             }
         }
@@ -101,7 +104,7 @@ class ActionLinksTest {
     void linkIsValidOnlyForItsUserAndCluster() {
         assertThat(links.isValid(checkIn(), BEN, NOON)).isFalse();
         String asBen = checkIn().replaceFirst("c1-", "c2-");
-        assertThat(ActionLinks.read(asBen).orElseThrow().user()).isEqualTo(BEN.id());
+        assertThat(ActionLinks.parse(asBen).orElseThrow().user()).isEqualTo(BEN.id());
         assertThat(links.isValid(asBen, BEN, NOON)).isFalse();
         assertThat(links("another cluster's").isValid(checkIn(), ANN, NOON)).isFalse();
     }
@@ -122,7 +125,7 @@ class ActionLinksTest {
 
     @Test
     void linkExpiresWhenItsUserSignsOutEverywhere() {
-        User later = ANN.with(ANN.standing().signedOutAt(NOON));
+        User later = ANN.with(ANN.details().signedOutAt(NOON));
         assertThat(links.isValid(checkIn(), later, NOON)).isFalse();
     }
 
@@ -135,7 +138,7 @@ class ActionLinksTest {
                 checkIn().toUpperCase(java.util.Locale.ROOT),
                 checkIn().replaceFirst("c1", "c9999999999"),
                 checkIn().replaceFirst("c", "x"))) {
-            assertThat(ActionLinks.read(text)).as(text).isEmpty();
+            assertThat(ActionLinks.parse(text)).as(text).isEmpty();
             assertThat(links.isValid(text, ANN, NOON)).as(text).isFalse();
         }
     }

@@ -2,7 +2,7 @@ package dlsms.integration.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.UserId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class CasSessionsTest {
 
-    private static final CasSessions.Named ADA =
-            new CasSessions.Named(new UserId(17), Instant.parse("2026-03-02T08:00:00Z"));
+    private static final CasSessions.Session ADA =
+            new CasSessions.Session(new UserId(17), Instant.parse("2026-03-02T08:00:00Z"));
 
     private Instant now = ADA.signIn();
     private List<byte[]> secrets = List.of(new byte[32]);
@@ -20,40 +20,40 @@ class CasSessionsTest {
 
     @Test
     void sessionNameExpiresWithTheSession() {
-        String name = sessions.name(ADA).orElseThrow();
-        assertThat(sessions.session(name)).contains(ADA);
+        String name = sessions.createName(ADA).orElseThrow();
+        assertThat(sessions.verify(name)).contains(ADA);
         now = now.plus(Tokens.LIFETIME);
-        assertThat(sessions.session(name)).contains(ADA);
+        assertThat(sessions.verify(name)).contains(ADA);
         now = now.plus(Duration.ofSeconds(1));
-        assertThat(sessions.session(name)).isEmpty();
+        assertThat(sessions.verify(name)).isEmpty();
     }
 
     @Test
     void sessionNameKeepsFractionsAndHasTheReleasedFormatWithoutThem() {
-        var exact = new CasSessions.Named(ADA.user(), ADA.signIn().plusNanos(7_000));
+        var exact = new CasSessions.Session(ADA.user(), ADA.signIn().plusNanos(7_000));
 
-        assertThat(sessions.name(exact).flatMap(sessions::session)).contains(exact);
-        assertThat(sessions.name(ADA).orElseThrow()).startsWith("17-1772524800-");
+        assertThat(sessions.createName(exact).flatMap(sessions::verify)).contains(exact);
+        assertThat(sessions.createName(ADA).orElseThrow()).startsWith("17-1772524800-");
     }
 
     @Test
     void forgedSessionNamesAreRejected() {
-        String name = sessions.name(ADA).orElseThrow();
+        String name = sessions.createName(ADA).orElseThrow();
         String key = name.substring(name.lastIndexOf('-'));
         for (String wrong : List.of(
                 "", "17", name + "0", name.replaceFirst("17", "18"), "17-99999999999" + key, name.substring(1))) {
-            assertThat(sessions.session(wrong)).as(wrong).isEmpty();
+            assertThat(sessions.verify(wrong)).as(wrong).isEmpty();
         }
     }
 
     @Test
     void sessionNameStaysValidUntilItsSecretIsRemoved() {
-        String name = sessions.name(ADA).orElseThrow();
+        String name = sessions.createName(ADA).orElseThrow();
         secrets = List.of("another secret with its 32 bytes".getBytes(StandardCharsets.US_ASCII), new byte[32]);
-        assertThat(sessions.session(name)).contains(ADA);
+        assertThat(sessions.verify(name)).contains(ADA);
         secrets = secrets.subList(0, 1);
-        assertThat(sessions.session(name)).isEmpty();
+        assertThat(sessions.verify(name)).isEmpty();
         secrets = List.of();
-        assertThat(sessions.name(ADA)).isEmpty();
+        assertThat(sessions.createName(ADA)).isEmpty();
     }
 }

@@ -2,10 +2,10 @@ package dlsms.integration.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +36,7 @@ class ConfirmationTokensTest {
         var other = new Tokens(() -> List.of(secret(2), secret(1)), () -> now).confirmations();
         var unknown = new Person(Optional.empty(), "s2021002", "Ben", Optional.empty(), Optional.empty());
         for (Person person : List.of(ADA, unknown)) {
-            assertThat(other.read(tokens.confirmations().issue(person).orElseThrow()))
+            assertThat(other.verify(tokens.confirmations().issue(person).orElseThrow()))
                     .contains(person);
         }
     }
@@ -45,16 +45,16 @@ class ConfirmationTokensTest {
     void confirmationTokenExpiresAfterAMinute() {
         String statement = tokens.confirmations().issue(ADA).orElseThrow();
         now = now.plusSeconds(59);
-        assertThat(tokens.confirmations().read(statement)).contains(ADA);
+        assertThat(tokens.confirmations().verify(statement)).contains(ADA);
         now = now.plusSeconds(1);
-        assertThat(tokens.confirmations().read(statement)).isEmpty();
+        assertThat(tokens.confirmations().verify(statement)).isEmpty();
     }
 
     @Test
     void sessionAndConfirmationTokensAreNotInterchangeable() {
         String session =
                 tokens.issue(new Actor(new UserId(1), Role.STAFF, "Lena"), "l7").orElseThrow();
-        assertThat(tokens.confirmations().read(session)).isEmpty();
+        assertThat(tokens.confirmations().verify(session)).isEmpty();
         assertThat(tokens.verify(tokens.confirmations().issue(ADA).orElseThrow()))
                 .isInstanceOf(TokenStatus.Invalid.class);
     }
@@ -63,9 +63,9 @@ class ConfirmationTokensTest {
     void confirmationTokenRequiresTheCurrentSecret() {
         String statement = tokens.confirmations().issue(ADA).orElseThrow();
         secrets = List.of(secret(2));
-        assertThat(tokens.confirmations().read(statement)).isEmpty();
-        assertThat(tokens.confirmations().read("")).isEmpty();
-        assertThat(tokens.confirmations().read("a.b.c")).isEmpty();
+        assertThat(tokens.confirmations().verify(statement)).isEmpty();
+        assertThat(tokens.confirmations().verify("")).isEmpty();
+        assertThat(tokens.confirmations().verify("a.b.c")).isEmpty();
         secrets = List.of();
         assertThat(tokens.confirmations().issue(ADA)).isEmpty();
     }

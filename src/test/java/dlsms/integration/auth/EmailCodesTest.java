@@ -2,7 +2,7 @@ package dlsms.integration.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ class EmailCodesTest {
     void codeIsValidOnlyForOneAccountAndAddress() {
         String code = codes.code(ANN, EMAIL, NOON);
         assertThat(code).matches("[0-9]{6}");
-        assertThat(codes.isCode(ANN, EMAIL, code.substring(0, 3) + " " + code.substring(3), NOON))
+        assertThat(codes.isValid(ANN, EMAIL, code.substring(0, 3) + " " + code.substring(3), NOON))
                 .isTrue();
-        assertThat(codes.isCode(new UserId(2), EMAIL, code, NOON)).isFalse();
-        assertThat(codes.isCode(ANN, "ben@uni.example", code, NOON)).isFalse();
-        assertThat(codes.isCode(ANN, EMAIL, "", NOON)).isFalse();
+        assertThat(codes.isValid(new UserId(2), EMAIL, code, NOON)).isFalse();
+        assertThat(codes.isValid(ANN, "ben@uni.example", code, NOON)).isFalse();
+        assertThat(codes.isValid(ANN, EMAIL, "", NOON)).isFalse();
     }
 
     @Test
@@ -32,9 +32,9 @@ class EmailCodesTest {
         for (int minutes = 0; minutes < 60; minutes += 10) {
             Instant sent = NOON.plus(Duration.ofMinutes(minutes));
             String code = codes.code(ANN, EMAIL, sent);
-            assertThat(codes.isCode(ANN, EMAIL, code, sent.plus(Duration.ofMinutes(30))))
+            assertThat(codes.isValid(ANN, EMAIL, code, sent.plus(Duration.ofMinutes(30))))
                     .isTrue();
-            assertThat(codes.isCode(ANN, EMAIL, code, sent.plus(Duration.ofMinutes(60))))
+            assertThat(codes.isValid(ANN, EMAIL, code, sent.plus(Duration.ofMinutes(60))))
                     .isFalse();
         }
     }
@@ -43,7 +43,7 @@ class EmailCodesTest {
     void wrongCodesAreThrottledPerAccount() {
         for (int i = 0; i < 10; i++) {
             assertThat(codes.waitMillis(EmailCodes.Limit.WRONG, ANN)).isZero();
-            codes.count(EmailCodes.Limit.WRONG, ANN);
+            codes.consume(EmailCodes.Limit.WRONG, ANN);
         }
         assertThat(codes.waitMillis(EmailCodes.Limit.WRONG, ANN)).isPositive();
         assertThat(codes.waitMillis(EmailCodes.Limit.WRONG, new UserId(2))).isZero();

@@ -41,12 +41,12 @@ class PasswordsTest {
     @Test
     void saltIsRepeatableOnlyForTheSameUserAndRequest() {
         byte[] secret = new byte[32];
-        byte[] salt = Passwords.salt(secret, "S1", "request-1");
+        byte[] salt = Passwords.deriveSalt(secret, "S1", "request-1");
 
         assertThat(hash("correct horse", Optional.of(salt))).isEqualTo(hash("correct horse", Optional.of(salt)));
-        assertThat(salt).isNotEqualTo(Passwords.salt(secret, "S2", "request-1"));
-        assertThat(salt).isNotEqualTo(Passwords.salt(secret, "S1", "request-2"));
-        assertThat(salt).isNotEqualTo(Passwords.salt(new byte[] {1}, "S1", "request-1"));
+        assertThat(salt).isNotEqualTo(Passwords.deriveSalt(secret, "S2", "request-1"));
+        assertThat(salt).isNotEqualTo(Passwords.deriveSalt(secret, "S1", "request-2"));
+        assertThat(salt).isNotEqualTo(Passwords.deriveSalt(new byte[] {1}, "S1", "request-1"));
     }
 
     @Test
@@ -87,7 +87,7 @@ class PasswordsTest {
             next = more();
         }
 
-        assertThat(taken).hasSizeBetween(Passwords.WAITING_PER_THREAD_MAX, Passwords.WAITING_PER_THREAD_MAX + 1);
+        assertThat(taken).hasSizeBetween(Passwords.QUEUED_PER_THREAD_MAX, Passwords.QUEUED_PER_THREAD_MAX + 1);
         hold.countDown();
         assertThat(taken.getFirst().get()).isTrue();
         for (CompletableFuture<Boolean> each : taken.subList(1, taken.size())) {

@@ -3,8 +3,8 @@ package dlsms.integration.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.StaffRole;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.StaffRole;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the staff roles that a sign-in service's claims give. */
 class RoleGroupsTest {
 
-    private final UniversityClaims claims = UniversityClaims.parse(
+    private final ClaimMapping claims = ClaimMapping.parse(
             "desk@Main Library=groups:main,desk@Law=groups:law,analyst=groups:figures,administrator=groups:urn:it");
 
     private Optional<Assignment> assignment(Map<String, Object> more) throws Exception {
         var all = new HashMap<String, Object>(Map.of("sub", "1", "preferred_username", "s1"));
         all.putAll(more);
-        return claims.person("https://login.example", all).assignment();
+        return claims.toPerson("https://login.example", all).assignment();
     }
 
     @Test
@@ -46,15 +46,15 @@ class RoleGroupsTest {
     @ParameterizedTest
     @ValueSource(strings = {"desk=groups", "desk@=groups:a", "administrator@Law=groups:a", "porter=groups:a"})
     void invalidMappingIsRefused(String text) {
-        assertThatThrownBy(() -> UniversityClaims.parse(text)).hasMessageContaining(text);
+        assertThatThrownBy(() -> ClaimMapping.parse(text)).hasMessageContaining(text);
     }
 
     @Test
     void confirmationTokenCarriesTheRole() {
         var tokens = new ConfirmationTokens(() -> List.of(new byte[32]), InstantSource.system());
         Person person = new Person(Optional.empty(), "s1", "Ada", Optional.empty(), Optional.empty())
-                .assigned(Optional.of(new Assignment(StaffRole.DESK, List.of("Law"), false)));
+                .withAssignment(Optional.of(new Assignment(StaffRole.DESK, List.of("Law"), false)));
 
-        assertThat(tokens.issue(person).flatMap(tokens::read)).contains(person);
+        assertThat(tokens.issue(person).flatMap(tokens::verify)).contains(person);
     }
 }

@@ -9,11 +9,11 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.User;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class TokensTest {
 
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final User ALICE =
-            new User(new UserId(1), "S2021001", "Alice Johnson", "-", Role.STUDENT, START, AccountStanding.NEW);
+            new User(new UserId(1), "S2021001", "Alice Johnson", "-", Role.STUDENT, START, AccountDetails.NEW);
 
     private Optional<byte[]> secret = Optional.of(secretOf(1));
     private Instant now = START;
@@ -64,13 +64,7 @@ class TokensTest {
     void longestNamesFitIntoAToken() {
         for (String letter : new String[] {"<", "\"", "\u00e9", "\u4e2d", "\ud83d\ude00", "\u2060"}) {
             var user = new User(
-                    new UserId(1),
-                    letter.repeat(64),
-                    letter.repeat(200),
-                    "-",
-                    Role.STUDENT,
-                    START,
-                    AccountStanding.NEW);
+                    new UserId(1), letter.repeat(64), letter.repeat(200), "-", Role.STUDENT, START, AccountDetails.NEW);
 
             assertThat(tokens.verify(tokens.issue(user).orElseThrow()))
                     .isInstanceOfSatisfying(
@@ -187,21 +181,22 @@ class TokensTest {
     @Test
     void fingerprintsRevealNodesWithADifferentSecret() {
         Tokens here = tokensOf(List.of(secretOf(1)));
-        assertThat(here.prints().own()).singleElement().asString().matches("[0-9a-f]{16}");
-        here.prints().recordPeer("n2", tokensOf(List.of(secretOf(2))).prints().encode());
-        here.prints().recordPeer("n3", here.prints().encode());
-        assertThat(here.prints().differing()).containsExactly("n2");
+        assertThat(here.fingerprints().local()).singleElement().asString().matches("[0-9a-f]{16}");
+        here.fingerprints()
+                .recordPeer("n2", tokensOf(List.of(secretOf(2))).fingerprints().encode());
+        here.fingerprints().recordPeer("n3", here.fingerprints().encode());
+        assertThat(here.fingerprints().mismatchedNodes()).containsExactly("n2");
 
-        here.prints().recordPeer("n2", "");
-        assertThat(here.prints().differing()).isEmpty();
-        here.prints().recordPeer("n2", "x".repeat(10_000));
-        assertThat(here.prints().differing()).isEmpty();
-        assertThat(tokensOf(List.of()).prints().encode()).isEmpty();
+        here.fingerprints().recordPeer("n2", "");
+        assertThat(here.fingerprints().mismatchedNodes()).isEmpty();
+        here.fingerprints().recordPeer("n2", "x".repeat(10_000));
+        assertThat(here.fingerprints().mismatchedNodes()).isEmpty();
+        assertThat(tokensOf(List.of()).fingerprints().encode()).isEmpty();
     }
 
     private static SortedSet<String> differing(Tokens here, Tokens there) {
-        here.prints().recordPeer("n2", there.prints().encode());
-        return here.prints().differing();
+        here.fingerprints().recordPeer("n2", there.fingerprints().encode());
+        return here.fingerprints().mismatchedNodes();
     }
 
     private Tokens tokensOf(List<byte[]> secrets) {
@@ -232,12 +227,12 @@ class TokensTest {
     void tokensAreStillVerifiedWhenTheCacheIsFull() {
         var many = new Tokens(() -> secret.stream().toList(), () -> now);
         String first = many.issue(ALICE).orElseThrow();
-        for (int number = 0; number < Tokens.VERIFIED_MAX + 10; number++) {
+        for (int number = 0; number < Tokens.CACHED_TOKENS_MAX + 10; number++) {
             var actor = new Actor(new UserId(number), Role.STUDENT, "");
             assertThat(many.verify(many.issue(actor, "").orElseThrow())).isInstanceOf(TokenStatus.Valid.class);
         }
 
-        assertThat(many.remembered()).isLessThanOrEqualTo(Tokens.VERIFIED_MAX);
+        assertThat(many.cachedTokenCount()).isLessThanOrEqualTo(Tokens.CACHED_TOKENS_MAX);
         assertThat(many.verify(first)).isInstanceOf(TokenStatus.Valid.class);
     }
 

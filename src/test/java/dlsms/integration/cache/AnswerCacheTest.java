@@ -68,9 +68,9 @@ class AnswerCacheTest {
         assertThat(two.ask(key)).isEqualTo(right(key));
         assertThat(two.ask(key)).isEqualTo(right(key));
         assertThat(two.made).hasValue(0);
-        assertThat(two.cache.figures().redisHits()).isEqualTo(1);
-        assertThat(two.cache.figures().localHits()).isEqualTo(1);
-        assertThat(one.cache.figures().misses()).isEqualTo(1);
+        assertThat(two.cache.statistics().redisHits()).isEqualTo(1);
+        assertThat(two.cache.statistics().localHits()).isEqualTo(1);
+        assertThat(one.cache.statistics().misses()).isEqualTo(1);
     }
 
     @Test
@@ -103,7 +103,7 @@ class AnswerCacheTest {
 
         assertThat(answers).allSatisfy(answer -> assertThat(answer.get()).isEqualTo(right(key)));
         assertThat(one.made).hasValue(1);
-        CacheFigures figures = one.cache.figures();
+        CacheStatistics figures = one.cache.statistics();
         assertThat(figures.misses()).isEqualTo(1);
         assertThat(figures.localHits() + figures.joined()).isEqualTo(63);
     }
@@ -112,7 +112,7 @@ class AnswerCacheTest {
     void waitingCallerSucceedsIfTheSharedComputationFails() {
         CacheKey key = key("Main", 7, "q");
         var made = new CompletableFuture<CachedAnswer<String>>();
-        var first = one.cache.answer(key, NOW, () -> made);
+        var first = one.cache.get(key, NOW, () -> made);
         var second = one.askLater(key);
         made.completeExceptionally(new IllegalStateException("a bug"));
 
@@ -123,7 +123,7 @@ class AnswerCacheTest {
     @Test
     void waitingCallerStopsWaitingForASlowComputation() {
         CacheKey key = key("Main", 7, "q");
-        one.cache.answer(key, NOW, CompletableFuture::new);
+        one.cache.get(key, NOW, CompletableFuture::new);
 
         assertThat(one.askLater(key)).succeedsWithin(SOON).isEqualTo(right(key));
     }
@@ -132,7 +132,7 @@ class AnswerCacheTest {
     void waitingCallerRecomputesIfTheSharedAnswerHasExpired() {
         CacheKey key = key("Main", 7, "q");
         var made = new CompletableFuture<CachedAnswer<String>>();
-        one.cache.answer(key, NOW.minusSeconds(60), () -> made);
+        one.cache.get(key, NOW.minusSeconds(60), () -> made);
         var second = one.askLater(key);
         made.complete(new CachedAnswer<>("until now", 7, Instant.MIN, NOW));
 
@@ -144,13 +144,13 @@ class AnswerCacheTest {
         CacheKey key = key("Main", 7, "q");
         Instant end = NOW.plusSeconds(60);
         var early = new CachedAnswer<>("until the hour", 7, Instant.MIN, end);
-        one.cache.answer(key, NOW, () -> CompletableFuture.completedFuture(early));
+        one.cache.get(key, NOW, () -> CompletableFuture.completedFuture(early));
         await().atMost(SOON).until(() -> one.redis().stores() == 1);
 
         for (TestCache node : List.of(one, two)) {
             var late = new CachedAnswer<>("after the hour", 7, end, Instant.MAX);
             assertThat(node.cache
-                            .answer(key, end, () -> CompletableFuture.completedFuture(late))
+                            .get(key, end, () -> CompletableFuture.completedFuture(late))
                             .join())
                     .isEqualTo(late);
         }
@@ -164,7 +164,7 @@ class AnswerCacheTest {
             assertThat(alone.ask(key)).isEqualTo(right(key));
             assertThat(alone.ask(key)).isEqualTo(right(key));
             assertThat(alone.made).hasValue(1);
-            alone.cache.changed(new TreeMap<>(Map.of("Main", 9L)));
+            alone.cache.invalidate(new TreeMap<>(Map.of("Main", 9L)));
             assertThat(alone.redis().connected()).isFalse();
         }
     }
@@ -175,8 +175,8 @@ class AnswerCacheTest {
         one.putIntoRedis(key);
 
         long ttlMillis = SETTINGS.ttl().toMillis();
-        assertThat(Long.parseLong(redis.command("PTTL", key.text()))).isBetween(1L, ttlMillis);
-        assertThat(Long.parseLong(redis.command("PTTL", CacheKey.index("c1", "Main"))))
+        assertThat(Long.parseLong(redis.command("PTTL", key.redisKey()))).isBetween(1L, ttlMillis);
+        assertThat(Long.parseLong(redis.command("PTTL", CacheKey.indexKey("c1", "Main"))))
                 .isBetween(1L, 2 * ttlMillis);
     }
 
@@ -186,7 +186,7 @@ class AnswerCacheTest {
                 new CacheSettings(Duration.ofSeconds(5), Duration.ZERO, Duration.ofMillis(50), 1 << 20, 10_000, 128);
         try (var shortLived = TestCache.on(redis.uri(), settings)) {
             shortLived.putIntoRedis(key("Main", 7, "q"));
-            await().atMost(SOON).until(() -> redis.keys() == 0);
+            await().atMost(SOON).until(() -> redis.keyCount() == 0);
         }
     }
 
@@ -196,7 +196,7 @@ class AnswerCacheTest {
 
         assertThat(one.ask(key)).isEqualTo(right(key));
         await().atMost(SOON).until(() -> one.redis().storesDropped() == 1);
-        assertThat(redis.keys()).isZero();
+        assertThat(redis.keyCount()).isZero();
     }
 
     @Test
@@ -207,30 +207,30 @@ class AnswerCacheTest {
             IntStream.range(stores - 100, stores).forEach(i -> one.askLater(key("Main", 7, "q" + i)));
             await().atMost(SOON).pollInterval(POLL).until(() -> one.redis().stores() == stores);
         }
-        one.putIntoRedis(new CacheKey("c1", CacheKey.ALL, 8, "q"));
-        one.putIntoRedis(new CacheKey("c1", CacheKey.CATALOGUE, 2, "branches"));
+        one.putIntoRedis(new CacheKey("c1", CacheKey.ALL_SCOPE, 8, "q"));
+        one.putIntoRedis(new CacheKey("c1", CacheKey.CATALOGUE_SCOPE, 2, "branches"));
         one.putIntoRedis(key("Science", 5, "q"));
         two.ask(key("Main", 7, "q1"));
         two.ask(key("Science", 5, "q"));
         one.putIntoRedis(key("Main", 9, "q"));
 
-        one.cache.changed(new TreeMap<>(Map.of("Main", 9L)));
+        one.cache.invalidate(new TreeMap<>(Map.of("Main", 9L)));
 
         await("old keys to go")
                 .atMost(SOON)
                 .until(() ->
-                        redis.command("ZCARD", CacheKey.index("c1", "Main")).equals("1"));
-        await("two to hear").atMost(SOON).until(() -> two.redis().invalidationsHeard() == 2);
-        assertThat(redis.command("EXISTS", key("Main", 9, "q").text())).isEqualTo("1");
-        assertThat(redis.command("EXISTS", key("Science", 5, "q").text())).isEqualTo("1");
-        assertThat(redis.command("EXISTS", new CacheKey("c1", CacheKey.CATALOGUE, 2, "branches").text()))
+                        redis.command("ZCARD", CacheKey.indexKey("c1", "Main")).equals("1"));
+        await("two to hear").atMost(SOON).until(() -> two.redis().invalidationsReceived() == 2);
+        assertThat(redis.command("EXISTS", key("Main", 9, "q").redisKey())).isEqualTo("1");
+        assertThat(redis.command("EXISTS", key("Science", 5, "q").redisKey())).isEqualTo("1");
+        assertThat(redis.command("EXISTS", new CacheKey("c1", CacheKey.CATALOGUE_SCOPE, 2, "branches").redisKey()))
                 .isEqualTo("1");
-        assertThat(redis.command("EXISTS", new CacheKey("c1", CacheKey.ALL, 8, "q").text()))
+        assertThat(redis.command("EXISTS", new CacheKey("c1", CacheKey.ALL_SCOPE, 8, "q").redisKey()))
                 .isEqualTo("0");
-        assertThat(redis.command("EXISTS", key("Main", 7, "q1").text())).isEqualTo("0");
+        assertThat(redis.command("EXISTS", key("Main", 7, "q1").redisKey())).isEqualTo("0");
         // Three answers remain, each with its index.
-        assertThat(redis.keys()).isEqualTo(6);
-        long bytes = two.cache.figures().localBytes();
+        assertThat(redis.keyCount()).isEqualTo(6);
+        long bytes = two.cache.statistics().localBytes();
         assertThat(bytes).isPositive().isLessThan(1_000);
     }
 }

@@ -14,69 +14,69 @@ class CircuitBreakerTest {
     @Test
     void onlyConsecutiveFailuresOpenTheBreaker() {
         fail(CircuitBreaker.FAILURES_MAX - 1);
-        breaker.succeeded();
+        breaker.recordSuccess();
         fail(CircuitBreaker.FAILURES_MAX - 1);
-        assertThat(breaker.allows()).isTrue();
+        assertThat(breaker.tryAcquire()).isTrue();
         assertThat(breaker.state()).isEqualTo(CircuitBreaker.State.CLOSED);
 
         fail(1);
-        assertThat(breaker.allows()).isFalse();
+        assertThat(breaker.tryAcquire()).isFalse();
         assertThat(breaker.state()).isEqualTo(CircuitBreaker.State.OPEN);
     }
 
     @Test
     void successfulTrialCallAfterThePauseClosesTheBreaker() {
         fail(CircuitBreaker.FAILURES_MAX);
-        pass(CircuitBreaker.PAUSE_MIN);
+        pass(CircuitBreaker.BACKOFF_MIN);
 
-        assertThat(breaker.allows()).isTrue();
+        assertThat(breaker.tryAcquire()).isTrue();
         assertThat(breaker.state()).isEqualTo(CircuitBreaker.State.HALF_OPEN);
-        assertThat(breaker.allows()).isFalse();
-        breaker.succeeded();
-        assertThat(breaker.allows()).isTrue();
-        assertThat(breaker.allows()).isTrue();
+        assertThat(breaker.tryAcquire()).isFalse();
+        breaker.recordSuccess();
+        assertThat(breaker.tryAcquire()).isTrue();
+        assertThat(breaker.tryAcquire()).isTrue();
     }
 
     @Test
     void pauseDoublesWithEachFailedTrialUpToALimit() {
         fail(CircuitBreaker.FAILURES_MAX);
-        for (Duration pause = CircuitBreaker.PAUSE_MIN;
-                pause.compareTo(CircuitBreaker.PAUSE_MAX) < 0;
+        for (Duration pause = CircuitBreaker.BACKOFF_MIN;
+                pause.compareTo(CircuitBreaker.BACKOFF_MAX) < 0;
                 pause = pause.multipliedBy(2)) {
             pass(pause.minusNanos(1));
-            assertThat(breaker.allows()).isFalse();
+            assertThat(breaker.tryAcquire()).isFalse();
             pass(Duration.ofNanos(1));
-            assertThat(breaker.allows()).isTrue();
+            assertThat(breaker.tryAcquire()).isTrue();
             fail(1);
         }
-        pass(CircuitBreaker.PAUSE_MAX);
-        assertThat(breaker.allows()).isTrue();
+        pass(CircuitBreaker.BACKOFF_MAX);
+        assertThat(breaker.tryAcquire()).isTrue();
         fail(1);
-        pass(CircuitBreaker.PAUSE_MAX.minusNanos(1));
-        assertThat(breaker.allows()).isFalse();
+        pass(CircuitBreaker.BACKOFF_MAX.minusNanos(1));
+        assertThat(breaker.tryAcquire()).isFalse();
     }
 
     @Test
     void unreportedTrialCallDoesNotBlockLaterTrials() {
         fail(CircuitBreaker.FAILURES_MAX);
-        pass(CircuitBreaker.PAUSE_MIN);
-        assertThat(breaker.allows()).isTrue();
-        pass(CircuitBreaker.PAUSE_MIN);
-        assertThat(breaker.allows()).isTrue();
+        pass(CircuitBreaker.BACKOFF_MIN);
+        assertThat(breaker.tryAcquire()).isTrue();
+        pass(CircuitBreaker.BACKOFF_MIN);
+        assertThat(breaker.tryAcquire()).isTrue();
     }
 
     @Test
     void failuresOfEarlierCallsDoNotExtendThePause() {
         fail(CircuitBreaker.FAILURES_MAX);
         fail(64);
-        pass(CircuitBreaker.PAUSE_MIN);
-        assertThat(breaker.allows()).isTrue();
-        assertThat(breaker.failed()).isEqualTo(CircuitBreaker.FAILURES_MAX + 1);
+        pass(CircuitBreaker.BACKOFF_MIN);
+        assertThat(breaker.tryAcquire()).isTrue();
+        assertThat(breaker.recordFailure()).isEqualTo(CircuitBreaker.FAILURES_MAX + 1);
     }
 
     private void fail(int times) {
         for (int i = 0; i < times; i++) {
-            breaker.failed();
+            breaker.recordFailure();
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ForeignValuesTest {
 
     private static final CacheKey KEY = key("Main", 7, "q");
-    private static final String INDEX = CacheKey.index("c1", "Main");
+    private static final String INDEX = CacheKey.indexKey("c1", "Main");
 
     private static RealRedis redis;
 
@@ -55,10 +55,10 @@ class ForeignValuesTest {
     void garbageValueIsAMissAndIsReplaced() {
         for (String garbage : new String[] {"x", "\u0001", "\u0001".repeat(100), right(KEY)}) {
             redis.flush();
-            redis.command("SET", KEY.text(), garbage);
+            redis.command("SET", KEY.redisKey(), garbage);
             try (var node = TestCache.on(redis)) {
                 assertComputedAndStored(node);
-                assertThat(node.redis().badValues()).isEqualTo(1);
+                assertThat(node.redis().invalidValues()).isEqualTo(1);
             }
         }
     }
@@ -67,27 +67,27 @@ class ForeignValuesTest {
     void answerCopiedToANewerKeyIsAMiss() {
         CacheKey newer = key("Main", 8, "q");
         one.putIntoRedis(KEY);
-        redis.command("RENAME", KEY.text(), newer.text());
+        redis.command("RENAME", KEY.redisKey(), newer.redisKey());
 
         assertThat(two.ask(newer)).isEqualTo(right(newer));
-        assertThat(two.redis().badValues()).isEqualTo(1);
+        assertThat(two.redis().invalidValues()).isEqualTo(1);
     }
 
     @Test
     void valueOfTheWrongTypeIsAMissAndIsReplaced() {
-        redis.command("RPUSH", KEY.text(), "x");
+        redis.command("RPUSH", KEY.redisKey(), "x");
 
         assertComputedAndStored(one);
-        assertThat(one.redis().badValues()).isEqualTo(1);
+        assertThat(one.redis().invalidValues()).isEqualTo(1);
         assertThat(one.redis().errors()).isZero();
     }
 
     @Test
     void oversizedRedisValueIsNotRead() {
-        redis.command("SETRANGE", KEY.text(), Integer.toString(100 << 20), "x");
+        redis.command("SETRANGE", KEY.redisKey(), Integer.toString(100 << 20), "x");
 
         assertComputedAndStored(one);
-        assertThat(one.redis().badValues()).isEqualTo(1);
+        assertThat(one.redis().invalidValues()).isEqualTo(1);
         assertThat(one.redis().errors()).isZero();
     }
 
@@ -98,7 +98,7 @@ class ForeignValuesTest {
 
         assertThat(two.ask(unreadable)).isEqualTo(right(unreadable));
         assertThat(two.made).hasValue(1);
-        assertThat(two.redis().badValues()).isEqualTo(1);
+        assertThat(two.redis().invalidValues()).isEqualTo(1);
     }
 
     @Test
@@ -111,7 +111,7 @@ class ForeignValuesTest {
 
         redis.command("DEL", INDEX);
         redis.command("RPUSH", INDEX, "x");
-        one.cache.changed(new TreeMap<>(Map.of("Main", 9L)));
+        one.cache.invalidate(new TreeMap<>(Map.of("Main", 9L)));
         await().atMost(SOON).until(() -> redis.command("TYPE", INDEX).equals("none"));
     }
 
@@ -120,10 +120,10 @@ class ForeignValuesTest {
         redis.command("SET", "their:key", "x");
         redis.command("ZADD", INDEX, "1", "their:key");
         one.putIntoRedis(KEY);
-        one.cache.changed(new TreeMap<>(Map.of("Main", 8L)));
+        one.cache.invalidate(new TreeMap<>(Map.of("Main", 8L)));
 
         await().atMost(SOON)
-                .until(() -> redis.command("EXISTS", KEY.text(), INDEX).equals("0"));
+                .until(() -> redis.command("EXISTS", KEY.redisKey(), INDEX).equals("0"));
         assertThat(redis.command("GET", "their:key")).isEqualTo("x");
     }
 
@@ -134,8 +134,8 @@ class ForeignValuesTest {
         redis.command("PUBLISH", Invalidation.CHANNEL, "another-cluster 99 Main");
         redis.command("PUBLISH", Invalidation.CHANNEL, "c1 99 Main");
 
-        await().atMost(SOON).until(() -> one.redis().invalidationsHeard() == 1);
-        assertThat(one.cache.figures().localBytes()).isZero();
+        await().atMost(SOON).until(() -> one.redis().invalidationsReceived() == 1);
+        assertThat(one.cache.statistics().localBytes()).isZero();
         assertThat(one.ask(KEY)).isEqualTo(right(KEY));
     }
 

@@ -22,25 +22,26 @@ class InvalidatorTest {
     void invalidationIsRetriedAfterTheConnectionIsReplaced() {
         try (var redis = RealRedis.start("invalidator-test");
                 var relay = TcpRelay.to(redis.port());
-                var link = new RedisLink(address(relay.port()), Invalidation.CHANNEL, (channel, message) -> {})) {
+                var link =
+                        new RedisConnections(address(relay.port()), Invalidation.CHANNEL, (channel, message) -> {})) {
             link.start();
             await("both connections")
                     .atMost(SOON)
                     .until(() -> redis.command("CLIENT", "LIST").contains(" sub=1 "));
             CacheKey key = key("Main", 7, "q");
-            redis.command("SET", key.text(), "old");
-            redis.command("ZADD", CacheKey.index(key.cluster(), key.scope()), "7", key.text());
+            redis.command("SET", key.redisKey(), "old");
+            redis.command("ZADD", CacheKey.indexKey(key.cluster(), key.scope()), "7", key.redisKey());
             var counters = new CacheCounters(nanos -> {});
             try (var invalidator = new Invalidator(link, () -> Optional.of(key.cluster()), counters)) {
-                var asked = relay.holdAfter(TcpRelay.Way.TO_SERVER, 1);
-                invalidator.changed(new TreeMap<>(Map.of(key.scope(), 8L)));
+                var asked = relay.holdAfter(TcpRelay.Direction.TO_SERVER, 1);
+                invalidator.invalidate(new TreeMap<>(Map.of(key.scope(), 8L)));
                 assertThat(asked).succeedsWithin(SOON);
-                link.renew();
-                await("the connection let go").atMost(SOON).until(() -> !link.isUp());
+                link.reconnect();
+                await("the connection let go").atMost(SOON).until(() -> !link.isConnected());
                 relay.release();
 
-                await("the old key to go").atMost(SOON).until(() -> counters.unlinked.sum() == 1);
-                assertThat(redis.command("EXISTS", key.text())).isEqualTo("0");
+                await("the old key to go").atMost(SOON).until(() -> counters.keysDeleted.sum() == 1);
+                assertThat(redis.command("EXISTS", key.redisKey())).isEqualTo("0");
             }
         }
     }

@@ -20,45 +20,46 @@ class SignedAnswerCodecTest {
     @Test
     void signedAnswerSurvivesARoundTrip() {
         CachedAnswer<byte[]> opened =
-                codec.open(KEY, codec.close(KEY, answer(FROM, Instant.MAX))).orElseThrow();
+                codec.decode(KEY, codec.encode(KEY, answer(FROM, Instant.MAX))).orElseThrow();
 
         assertThat(opened.value()).isEqualTo(VALUE);
         assertThat(opened.version()).isEqualTo(42);
-        assertThat(opened.from()).isEqualTo(FROM);
-        assertThat(opened.until()).isEqualTo(Instant.MAX);
-        assertThat(codec.open(KEY, codec.close(KEY, answer(Instant.MIN, FROM))))
-                .hasValueSatisfying(answer -> assertThat(answer.from()).isEqualTo(Instant.MIN));
+        assertThat(opened.validFrom()).isEqualTo(FROM);
+        assertThat(opened.validUntil()).isEqualTo(Instant.MAX);
+        assertThat(codec.decode(KEY, codec.encode(KEY, answer(Instant.MIN, FROM))))
+                .hasValueSatisfying(answer -> assertThat(answer.validFrom()).isEqualTo(Instant.MIN));
     }
 
     @Test
     void everyFlippedBitIsDetected() {
-        byte[] bytes = codec.close(KEY, answer(FROM, Instant.MAX));
+        byte[] bytes = codec.encode(KEY, answer(FROM, Instant.MAX));
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             byte[] flipped = bytes.clone();
             flipped[bit / 8] ^= (byte) (1 << bit % 8);
-            assertThat(codec.open(KEY, flipped)).as("bit %s", bit).isEmpty();
+            assertThat(codec.decode(KEY, flipped)).as("bit %s", bit).isEmpty();
         }
     }
 
     @Test
     void truncatedOrExtendedValueIsRejected() {
-        byte[] bytes = codec.close(KEY, answer(FROM, Instant.MAX));
+        byte[] bytes = codec.encode(KEY, answer(FROM, Instant.MAX));
         for (int length = 0; length < bytes.length; length++) {
-            assertThat(codec.open(KEY, Arrays.copyOf(bytes, length))).isEmpty();
+            assertThat(codec.decode(KEY, Arrays.copyOf(bytes, length))).isEmpty();
         }
-        assertThat(codec.open(KEY, Arrays.copyOf(bytes, bytes.length + 1))).isEmpty();
+        assertThat(codec.decode(KEY, Arrays.copyOf(bytes, bytes.length + 1))).isEmpty();
     }
 
     @Test
     void answerCopiedFromAnotherKeyIsRejected() {
-        byte[] bytes = codec.close(KEY, answer(FROM, Instant.MAX));
+        byte[] bytes = codec.encode(KEY, answer(FROM, Instant.MAX));
 
-        assertThat(codec.open(new CacheKey("c1", KEY.scope(), 43, KEY.query()), bytes))
+        assertThat(codec.decode(new CacheKey("c1", KEY.scope(), 43, KEY.query()), bytes))
                 .isEmpty();
-        assertThat(codec.open(new CacheKey("c2", KEY.scope(), 42, KEY.query()), bytes))
+        assertThat(codec.decode(new CacheKey("c2", KEY.scope(), 42, KEY.query()), bytes))
                 .isEmpty();
-        assertThat(codec.open(new CacheKey("c1", "*", 42, KEY.query()), bytes)).isEmpty();
-        assertThat(codec.open(new CacheKey("c1", KEY.scope(), 42, "branches"), bytes))
+        assertThat(codec.decode(new CacheKey("c1", "*", 42, KEY.query()), bytes))
+                .isEmpty();
+        assertThat(codec.decode(new CacheKey("c1", KEY.scope(), 42, "branches"), bytes))
                 .isEmpty();
     }
 
@@ -66,7 +67,7 @@ class SignedAnswerCodecTest {
     void answerSignedWithAnotherSecretIsRejected() {
         var forger = new SignedAnswerCodec("a guess".getBytes(StandardCharsets.UTF_8));
 
-        assertThat(codec.open(KEY, forger.close(KEY, answer(FROM, Instant.MAX))))
+        assertThat(codec.decode(KEY, forger.encode(KEY, answer(FROM, Instant.MAX))))
                 .isEmpty();
     }
 

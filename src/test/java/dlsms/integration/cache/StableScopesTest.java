@@ -16,35 +16,35 @@ class StableScopesTest {
 
     @Test
     void scopeSeenForTheFirstTimeCountsAsStable() {
-        assertThat(stableScopes.is(key("Main", 7, "q"))).isTrue();
+        assertThat(stableScopes.isStable(key("Main", 7, "q"))).isTrue();
     }
 
     @Test
     void newVersionBecomesStableAfterADelay() {
-        stableScopes.is(key("Main", 7, "q"));
-        assertThat(stableScopes.is(key("Main", 8, "q"))).isFalse();
+        stableScopes.isStable(key("Main", 7, "q"));
+        assertThat(stableScopes.isStable(key("Main", 8, "q"))).isFalse();
         nanos.addAndGet(AFTER.toNanos() - 1);
-        assertThat(stableScopes.is(key("Main", 8, "p"))).isFalse();
+        assertThat(stableScopes.isStable(key("Main", 8, "p"))).isFalse();
         nanos.addAndGet(1);
-        assertThat(stableScopes.is(key("Main", 8, "p"))).isTrue();
-        assertThat(stableScopes.is(key("Main", 9, "p"))).isFalse();
+        assertThat(stableScopes.isStable(key("Main", 8, "p"))).isTrue();
+        assertThat(stableScopes.isStable(key("Main", 9, "p"))).isFalse();
     }
 
     @Test
     void olderVersionIsNotStable() {
-        stableScopes.is(key("Main", 8, "q"));
-        assertThat(stableScopes.is(key("Main", 7, "q"))).isFalse();
-        assertThat(stableScopes.is(key("Main", 8, "q"))).isTrue();
-        assertThat(stableScopes.is(key("Science", 7, "q"))).isTrue();
+        stableScopes.isStable(key("Main", 8, "q"));
+        assertThat(stableScopes.isStable(key("Main", 7, "q"))).isFalse();
+        assertThat(stableScopes.isStable(key("Main", 8, "q"))).isTrue();
+        assertThat(stableScopes.isStable(key("Science", 7, "q"))).isTrue();
     }
 
     @Test
     void numberOfTrackedScopesIsBounded() {
-        stableScopes.is(key("Main", 7, "q"));
-        stableScopes.is(key("Main", 8, "q"));
+        stableScopes.isStable(key("Main", 7, "q"));
+        stableScopes.isStable(key("Main", 8, "q"));
         for (int i = 0; i < StableScopes.SCOPES_MAX; i++) {
-            stableScopes.is(key("Branch " + i, 7, "q"));
+            stableScopes.isStable(key("Branch " + i, 7, "q"));
         }
-        assertThat(stableScopes.is(key("Main", 8, "q"))).isTrue();
+        assertThat(stableScopes.isStable(key("Main", 8, "q"))).isTrue();
     }
 }

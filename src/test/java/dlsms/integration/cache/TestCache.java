@@ -2,7 +2,7 @@ package dlsms.integration.cache;
 
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.Cluster;
+import dlsms.core.model.Cluster;
 import dlsms.servers.RealRedis;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -51,12 +51,12 @@ final class TestCache implements AutoCloseable {
         await("a connection").atMost(SOON).until(() -> redis().connected());
     }
 
-    CacheFigures.Redis redis() {
-        return cache.figures().redis();
+    CacheStatistics.Redis redis() {
+        return cache.statistics().redis();
     }
 
     static CacheKey key(String branch, long version, String query) {
-        return new CacheKey(CLUSTER.id(), CacheKey.branch(branch), version, query);
+        return new CacheKey(CLUSTER.id(), CacheKey.branchScope(branch), version, query);
     }
 
     /** Returns the answer for the key, computing it on a cache miss. */
@@ -65,7 +65,7 @@ final class TestCache implements AutoCloseable {
     }
 
     CompletableFuture<String> askLater(CacheKey key) {
-        return cache.answer(key, NOW, () -> CompletableFuture.completedFuture(make(key)))
+        return cache.get(key, NOW, () -> CompletableFuture.completedFuture(make(key)))
                 .thenApply(CachedAnswer::value);
     }
 
@@ -95,7 +95,7 @@ final class TestCache implements AutoCloseable {
         cache.close();
     }
 
-    private static final class Texts implements Codec<String> {
+    private static final class Texts implements AnswerCodec<String> {
 
         @Override
         public byte[] encode(String value) {

@@ -21,11 +21,11 @@ class LanguageFilesTest {
         assertThat(Translations.bundled().names().keySet())
                 .contains("en", "de", "zh")
                 .allSatisfy(tag -> {
-                    assertThat(LanguageTags.standard(tag)).contains(tag);
-                    assertThat(Translations.bundled().descriptionProblems(tag, Map.of()))
+                    assertThat(LanguageTags.normalize(tag)).contains(tag);
+                    assertThat(Translations.bundled().validateDescription(tag, Map.of()))
                             .isEmpty();
                     assertThat(Translations.bundledFile(tag).values().stream()
-                                    .flatMap(text -> TextCheck.problem(tag, text).stream()))
+                                    .flatMap(text -> TranslationValidator.validate(tag, text).stream()))
                             .isEmpty();
                 });
     }
@@ -82,9 +82,10 @@ class LanguageFilesTest {
         language:formats      | dd/mm        | language:formats must be a language tag
         """)
     void invalidTextsAreNamedAndNeverUsed(String key, String wording, String problem) {
-        Text text = Text.group(Map.of(key, wording)).values().iterator().next();
-        assertThat(TextCheck.problem("cy", text).orElseThrow()).startsWith(problem);
-        assertThat(Translations.with(Map.of("cy", Map.of(key, wording)))
+        LocalizedText text =
+                LocalizedText.group(Map.of(key, wording)).values().iterator().next();
+        assertThat(TranslationValidator.validate("cy", text).orElseThrow()).startsWith(problem);
+        assertThat(Translations.withCustomTexts(Map.of("cy", Map.of(key, wording)))
                         .choose("cy")
                         .texts())
                 .isEqualTo(Translations.bundled().choose("cy").texts());
@@ -102,7 +103,7 @@ class LanguageFilesTest {
         "zh-CN, zh"
     })
     void closestLanguageIsChosen(String wanted, String chosen) {
-        assertThat(Translations.with(Map.of("qab-BR", Map.of(), "zh-Hant", Map.of()))
+        assertThat(Translations.withCustomTexts(Map.of("qab-BR", Map.of(), "zh-Hant", Map.of()))
                         .choose(wanted)
                         .tag())
                 .isEqualTo(chosen);
@@ -128,7 +129,7 @@ class LanguageFilesTest {
         "*, fr"
     })
     void browserLanguagesAreMatchedOrElseTheDefaultIsChosen(String wanted, String chosen) {
-        var translations = Translations.with(
+        var translations = Translations.withCustomTexts(
                 Map.of("zh-TW", Map.of(), "nb", Map.of(), "pt-BR", Map.of(), "pt-PT", Map.of()), "fr");
 
         assertThat(translations.choose(wanted.split(" ")).tag()).isEqualTo(chosen);
@@ -142,7 +143,7 @@ class LanguageFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"pl", "ru", "uk"})
     void pluralFormsNeedNoFormForFractions(String tag) {
-        Language language = Translations.with(Map.of(
+        Language language = Translations.withCustomTexts(Map.of(
                         tag,
                         Map.of(
                                 "student:span.days_one",
@@ -154,7 +155,7 @@ class LanguageFilesTest {
                 .choose(tag);
 
         assertThat(Stream.of("1", "2", "5")
-                        .map(count -> language.say("student", "span.days", Map.of("count", count))
+                        .map(count -> language.format("student", "span.days", Map.of("count", count))
                                 .orElseThrow()))
                 .containsExactly("a", "b", "c");
         assertThat(language.section("student")).containsEntry("span.days_other", "c");
@@ -171,14 +172,14 @@ class LanguageFilesTest {
 
         assertThat(Translations.english().values())
                 .filteredOn(text ->
-                        !text.isPlural() && number.matcher(text.general()).find())
-                .extracting(Text::key)
+                        !text.isPlural() && number.matcher(text.defaultForm()).find())
+                .extracting(LocalizedText::key)
                 .isEmpty();
     }
 
     @Test
     void regionalFileFallsBackToItsBaseLanguageBeforeEnglish() {
-        Language austrian = Translations.with(Map.of(
+        Language austrian = Translations.withCustomTexts(Map.of(
                         "en",
                         Map.of("email:paragraph", "Thanks", "email:seat", "Desk {{seat}}"),
                         "de",
@@ -194,8 +195,10 @@ class LanguageFilesTest {
     @Test
     void untranslatedTextsKeepTheEnglishPluralRules() {
         Map<String, String> values = Map.of("count", "1", "hash", "ab");
-        assertThat(Translations.with(Map.of("qaa", Map.of())).choose("qaa").say("email", "loan.hash", values))
-                .isEqualTo(Translations.bundled().choose().say("email", "loan.hash", values));
+        assertThat(Translations.withCustomTexts(Map.of("qaa", Map.of()))
+                        .choose("qaa")
+                        .format("email", "loan.hash", values))
+                .isEqualTo(Translations.bundled().choose().format("email", "loan.hash", values));
     }
 
     @Test

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 /** Checks that the directory check tells the administrator which setting is wrong. */
 class DirectoryCheckTest {
 
-    private CampusDirectory campus;
+    private FakeDirectory campus;
     private int port;
 
     @BeforeEach
     void start() throws LDAPException {
-        campus = new CampusDirectory(DirectoryProduct.OPENLDAP);
+        campus = new FakeDirectory(DirectoryProduct.OPENLDAP);
         port = campus.server().getListenPort();
     }
 
@@ -31,9 +31,9 @@ class DirectoryCheckTest {
         return new DirectoryCheck(new DirectorySettings(
                         DirectorySettings.Servers.of(url, Optional.empty(), false),
                         new DirectorySettings.BySearch(Optional.of(account), "(uid={})"),
-                        new DirectorySettings.Details(
+                        new DirectorySettings.AttributeMapping(
                                 Optional.empty(), Optional.empty(), Optional.of(staff), Optional.empty(), false),
-                        CampusDirectory.BUDGET))
+                        FakeDirectory.BUDGET))
                 .run()
                 .problems();
     }
@@ -42,19 +42,18 @@ class DirectoryCheckTest {
     void eachMisconfigurationHasItsOwnErrorMessage() throws LDAPException {
         String staff = campus.addGroup("staff");
         var unknown = new DirectorySettings.SearchAccount("cn=nobody", "guessed");
-        assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, staff))
+        assertThat(faults(FakeDirectory.BASE, FakeDirectory.SEARCHER, staff))
                 .singleElement()
                 .asString()
                 .startsWith("no name can be found")
                 .contains("(uid={})");
         campus.add("s77", "Ada");
-        assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, staff))
-                .isEmpty();
-        assertThat(faults(CampusDirectory.BASE, unknown, staff))
+        assertThat(faults(FakeDirectory.BASE, FakeDirectory.SEARCHER, staff)).isEmpty();
+        assertThat(faults(FakeDirectory.BASE, unknown, staff))
                 .singleElement()
                 .asString()
                 .startsWith("the search account cn=nobody can't sign in");
-        assertThat(faults("dc=other", CampusDirectory.SEARCHER, "cn=missing," + CampusDirectory.BASE))
+        assertThat(faults("dc=other", FakeDirectory.SEARCHER, "cn=missing," + FakeDirectory.BASE))
                 .satisfiesExactly(
                         base -> assertThat(base).contains("'dc=other' doesn't exist", "has dc=example,dc=org"),
                         group -> assertThat(group).startsWith("the group 'cn=missing"));
@@ -63,7 +62,7 @@ class DirectoryCheckTest {
     @Test
     void unreachableServerIsReported() {
         campus.close();
-        assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, "cn=x"))
+        assertThat(faults(FakeDirectory.BASE, FakeDirectory.SEARCHER, "cn=x"))
                 .singleElement()
                 .asString()
                 .isEqualTo("there is no connection: nobody listens there");

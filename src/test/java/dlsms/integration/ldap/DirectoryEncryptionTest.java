@@ -9,9 +9,9 @@ import com.unboundid.util.ssl.TrustAllTrustManager;
 import dlsms.browser.Browser;
 import dlsms.feature.account.Access;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.AccountFault;
-import dlsms.integration.auth.PasswordUse;
-import dlsms.net.tls.Authority;
+import dlsms.integration.auth.AccountProblem;
+import dlsms.integration.auth.PasswordSignInScope;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -43,7 +43,8 @@ class DirectoryEncryptionTest {
     }
 
     private SSLUtil keys(String host) throws Exception {
-        Path issued = Authority.in(folder, Instant.now()).issue(host.replace('.', '-'), List.of(host), Instant.now());
+        Path issued = CertificateAuthority.openOrCreate(folder, Instant.now())
+                .issue(host.replace('.', '-'), List.of(host), Instant.now());
         authority = issued.resolve("ca.crt");
         return new SSLUtil(
                 new PEMFileKeyManager(
@@ -53,29 +54,29 @@ class DirectoryEncryptionTest {
     }
 
     private static DirectorySettings settings(
-            CampusDirectory campus, String scheme, Optional<Path> authority, boolean encrypted) {
-        String url = scheme + "://127.0.0.1:" + campus.server().getListenPort() + "/" + CampusDirectory.BASE;
+            FakeDirectory campus, String scheme, Optional<Path> authority, boolean encrypted) {
+        String url = scheme + "://127.0.0.1:" + campus.server().getListenPort() + "/" + FakeDirectory.BASE;
         return new DirectorySettings(
                 DirectorySettings.Servers.of(url, authority, encrypted),
-                campus.settings().people(),
-                CampusDirectory.NO_DETAILS,
-                CampusDirectory.BUDGET);
+                campus.settings().lookup(),
+                FakeDirectory.NO_DETAILS,
+                FakeDirectory.BUDGET);
     }
 
-    private static DirectoryAnswer ask(DirectorySettings settings) {
-        return new UniversityDirectory(settings, new LocalCounts())
-                .ask(new UniversityDirectory.Attempt("s77", CampusDirectory.PASSWORD, true))
+    private static DirectoryResult ask(DirectorySettings settings) {
+        return new UniversityDirectory(settings, new MemoryWrongPasswordCounter())
+                .authenticate(new UniversityDirectory.Attempt("s77", FakeDirectory.PASSWORD, true))
                 .join();
     }
 
-    private static CampusDirectory campus(InMemoryListenerConfig listener) throws Exception {
-        var campus = new CampusDirectory(DirectoryProduct.OPENLDAP, listener);
+    private static FakeDirectory campus(InMemoryListenerConfig listener) throws Exception {
+        var campus = new FakeDirectory(DirectoryProduct.OPENLDAP, listener);
         campus.add("s77", "Ada");
         return campus;
     }
 
     private static void assertSilent(DirectorySettings settings) {
-        assertThat(ask(settings)).isInstanceOf(DirectoryAnswer.Silent.class);
+        assertThat(ask(settings)).isInstanceOf(DirectoryResult.Unavailable.class);
     }
 
     @Test
@@ -83,7 +84,7 @@ class DirectoryEncryptionTest {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
         try (var campus = campus(secure)) {
             assertThat(ask(settings(campus, "ldaps", Optional.of(authority), false)))
-                    .isInstanceOf(DirectoryAnswer.Confirmed.class);
+                    .isInstanceOf(DirectoryResult.Authenticated.class);
             var unknown = settings(campus, "ldaps", Optional.empty(), false);
             assertSilent(unknown);
             assertThat(new DirectoryCheck(unknown).run().problems())
@@ -99,12 +100,12 @@ class DirectoryEncryptionTest {
     @Tier.Release
     void browserSignInSucceedsOrShowsThatTheAccountIsLocked(DirectoryProduct product) throws Exception {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
-        try (var campus = new CampusDirectory(product, secure);
+        try (var campus = new FakeDirectory(product, secure);
                 var node = library(settings(campus, "ldaps", Optional.of(authority), false));
                 var browser = new Browser(390, 800)) {
             campus.add("s77", "Ada");
             campus.add("s66", "Eve");
-            campus.close(campus.entry("s66", "Eve"), AccountFault.LOCKED);
+            campus.close(campus.entry("s66", "Eve"), AccountProblem.LOCKED);
             browser.open(node.uri("/"));
             signIn(browser, "s66");
             browser.await("[role=alert]", "Your university account is temporarily locked");
@@ -115,13 +116,16 @@ class DirectoryEncryptionTest {
     }
 
     private WebNode library(DirectorySettings settings) throws IOException {
-        var directory = Optional.of(new UniversityDirectory(settings, new LocalCounts()));
-        return WebNode.of(folder.resolve("node"), 0, new Access.SignIn(Optional.empty(), directory, PasswordUse.STAFF));
+        var directory = Optional.of(new UniversityDirectory(settings, new MemoryWrongPasswordCounter()));
+        return WebNode.of(
+                folder.resolve("node"),
+                0,
+                new Access.SignInConfig(Optional.empty(), directory, PasswordSignInScope.STAFF));
     }
 
     private static void signIn(Browser browser, String studentId) {
         browser.fill("input[name=student_id]", studentId);
-        browser.fill("input[name=password]", CampusDirectory.PASSWORD);
+        browser.fill("input[name=password]", FakeDirectory.PASSWORD);
         browser.press("button.main");
     }
 
@@ -132,15 +136,15 @@ class DirectoryEncryptionTest {
             var secure = InMemoryListenerConfig.createLDAPSConfig(
                     "s", HERE, 0, keys(named).createSSLServerSocketFactory(), null);
             try (var campus = campus(secure)) {
-                String url = "ldaps://localhost:" + campus.server().getListenPort() + "/" + CampusDirectory.BASE;
+                String url = "ldaps://localhost:" + campus.server().getListenPort() + "/" + FakeDirectory.BASE;
                 var servers = DirectorySettings.Servers.of(url, Optional.of(authority), false);
                 var settings = new DirectorySettings(
-                        servers, campus.settings().people(), CampusDirectory.NO_DETAILS, CampusDirectory.BUDGET);
+                        servers, campus.settings().lookup(), FakeDirectory.NO_DETAILS, FakeDirectory.BUDGET);
                 assertThat(ask(settings))
                         .isInstanceOf(
                                 named.equals("localhost")
-                                        ? DirectoryAnswer.Confirmed.class
-                                        : DirectoryAnswer.Silent.class);
+                                        ? DirectoryResult.Authenticated.class
+                                        : DirectoryResult.Unavailable.class);
             }
         }
     }
@@ -152,12 +156,12 @@ class DirectoryEncryptionTest {
             var servers =
                     settings(campus, "ldap", Optional.of(authority), false).servers();
             try (var opened = new DirectoryConnections(servers).open()) {
-                assertThat(opened.plainWhy()).isEmpty();
+                assertThat(opened.unencryptedReason()).isEmpty();
                 assertThat(opened.connection().getSSLSession()).isNotNull();
             }
             // Without the CA, the certificate cannot be verified.
             assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
-                    .isInstanceOf(DirectoryAnswer.Confirmed.class);
+                    .isInstanceOf(DirectoryResult.Authenticated.class);
             assertSilent(settings(campus, "ldap", Optional.empty(), true));
         }
     }
@@ -166,7 +170,7 @@ class DirectoryEncryptionTest {
     void directoryWithoutStartTlsIsRefusedOnlyIfTlsIsRequired() throws Exception {
         try (var campus = campus(InMemoryListenerConfig.createLDAPConfig("p", HERE, 0, null))) {
             assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
-                    .isInstanceOf(DirectoryAnswer.Confirmed.class);
+                    .isInstanceOf(DirectoryResult.Authenticated.class);
             assertSilent(settings(campus, "ldap", Optional.empty(), true));
             assertSilent(settings(campus, "ldap", Optional.of(authority), false));
         }

@@ -1,13 +1,13 @@
 package dlsms.integration.ldap;
 
-import static dlsms.integration.ldap.CampusDirectory.BASE;
+import static dlsms.integration.ldap.FakeDirectory.BASE;
 
 import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.Control;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyErrorType;
 import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyResponseControl;
-import dlsms.integration.auth.AccountFault;
+import dlsms.integration.auth.AccountProblem;
 
 /** The LDAP server products that universities use, and their differences. */
 public enum DirectoryProduct {
@@ -38,7 +38,7 @@ public enum DirectoryProduct {
     }
 
     /** Returns the product's bind result for an account with the given fault. */
-    BindResult refusal(int message, AccountFault fault) {
+    BindResult refusal(int message, AccountProblem fault) {
         return switch (this) {
             case ACTIVE_DIRECTORY ->
                 refusal(
@@ -58,14 +58,14 @@ public enum DirectoryProduct {
                         new PasswordPolicyResponseControl(
                                 null,
                                 -1,
-                                fault == AccountFault.PASSWORD_EXPIRED
+                                fault == AccountProblem.PASSWORD_EXPIRED
                                         ? PasswordPolicyErrorType.PASSWORD_EXPIRED
                                         : PasswordPolicyErrorType.ACCOUNT_LOCKED));
             case FREEIPA, DS_389 -> refusal389(message, fault);
         };
     }
 
-    private BindResult refusal389(int message, AccountFault fault) {
+    private BindResult refusal389(int message, AccountProblem fault) {
         return switch (fault) {
             case LOCKED ->
                 this == FREEIPA

@@ -8,8 +8,8 @@ import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
-import dlsms.core.seat.value.Role;
-import dlsms.integration.auth.AccountFault;
+import dlsms.core.model.value.Role;
+import dlsms.integration.auth.AccountProblem;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.All
 class OpenLdapIT {
 
-    private static final DirectorySettings.People BY_LOGIN =
+    private static final DirectorySettings.Lookup BY_LOGIN =
             new DirectorySettings.ByLogin(DirectoryProduct.OPENLDAP.login);
-    private static final DirectorySettings.People BY_SEARCH =
-            new DirectorySettings.BySearch(Optional.of(CampusDirectory.SEARCHER), "(uid={})");
+    private static final DirectorySettings.Lookup BY_SEARCH =
+            new DirectorySettings.BySearch(Optional.of(FakeDirectory.SEARCHER), "(uid={})");
 
-    private final LocalCounts wrong = new LocalCounts();
+    private final MemoryWrongPasswordCounter wrong = new MemoryWrongPasswordCounter();
     private Slapd slapd;
 
     @BeforeEach
@@ -43,34 +43,34 @@ class OpenLdapIT {
         }
     }
 
-    private DirectoryAnswer ask(DirectorySettings settings, String typed, String password) {
+    private DirectoryResult ask(DirectorySettings settings, String typed, String password) {
         return new UniversityDirectory(settings, wrong)
-                .ask(new UniversityDirectory.Attempt(typed, password, true))
+                .authenticate(new UniversityDirectory.Attempt(typed, password, true))
                 .join();
     }
 
     @Test
     void searchAndDirectBindIdentifyTheSameUser() throws Exception {
         String ada = slapd.addPerson("s77");
-        String staff = "cn=staff," + CampusDirectory.BASE;
+        String staff = "cn=staff," + FakeDirectory.BASE;
         slapd.add("dn: " + staff + "\nobjectClass: groupOfNames\nmember: " + ada);
-        var answer = ask(slapd.settings(BY_SEARCH, Optional.of(staff)), "S77", CampusDirectory.PASSWORD);
+        var answer = ask(slapd.settings(BY_SEARCH, Optional.of(staff)), "S77", FakeDirectory.PASSWORD);
         assertThat(answer)
                 .isInstanceOfSatisfying(
-                        DirectoryAnswer.Confirmed.class,
+                        DirectoryResult.Authenticated.class,
                         confirmed -> assertThat(confirmed.person()).satisfies(person -> {
                             assertThat(person.studentId()).isEqualTo("s77");
                             assertThat(person.role()).contains(Role.STAFF);
                             assertThat(person.identity()).isPresent();
                         }));
         // Users may not read the group, so a direct bind cannot determine their role.
-        assertThat(ask(slapd.settings(BY_LOGIN, Optional.of(staff)), "s77", CampusDirectory.PASSWORD))
+        assertThat(ask(slapd.settings(BY_LOGIN, Optional.of(staff)), "s77", FakeDirectory.PASSWORD))
                 .isInstanceOfSatisfying(
-                        DirectoryAnswer.Confirmed.class,
+                        DirectoryResult.Authenticated.class,
                         confirmed -> assertThat(confirmed.person())
                                 .satisfies(person -> assertThat(person.role()).isEmpty())
                                 .extracting(person -> person.identity())
-                                .isEqualTo(((DirectoryAnswer.Confirmed) answer)
+                                .isEqualTo(((DirectoryResult.Authenticated) answer)
                                         .person()
                                         .identity()));
     }
@@ -97,16 +97,16 @@ class OpenLdapIT {
         try (LDAPConnection connection = slapd.signedIn(Slapd.ADMIN)) {
             connection.modify(reset, new Modification(ModificationType.REPLACE, "pwdReset", "TRUE"));
         }
-        for (var people : new DirectorySettings.People[] {BY_LOGIN, BY_SEARCH}) {
+        for (var people : new DirectorySettings.Lookup[] {BY_LOGIN, BY_SEARCH}) {
             var settings = slapd.settings(people, Optional.empty());
-            assertThat(ask(settings, "locked", CampusDirectory.PASSWORD))
+            assertThat(ask(settings, "locked", FakeDirectory.PASSWORD))
                     .isInstanceOfSatisfying(
-                            DirectoryAnswer.Closed.class,
-                            closed -> assertThat(closed.fault()).isEqualTo(AccountFault.LOCKED));
-            assertThat(ask(settings, "reset", CampusDirectory.PASSWORD))
+                            DirectoryResult.AccountUnusable.class,
+                            closed -> assertThat(closed.problem()).isEqualTo(AccountProblem.LOCKED));
+            assertThat(ask(settings, "reset", FakeDirectory.PASSWORD))
                     .isInstanceOfSatisfying(
-                            DirectoryAnswer.Closed.class,
-                            closed -> assertThat(closed.fault()).isEqualTo(AccountFault.PASSWORD_EXPIRED));
+                            DirectoryResult.AccountUnusable.class,
+                            closed -> assertThat(closed.problem()).isEqualTo(AccountProblem.PASSWORD_EXPIRED));
         }
     }
 }

@@ -33,7 +33,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** A real OpenLDAP server on loopback, with a password policy. */
 public final class Slapd implements AutoCloseable {
 
-    static final String ADMIN = "cn=admin," + CampusDirectory.BASE;
+    static final String ADMIN = "cn=admin," + FakeDirectory.BASE;
 
     /** The number of wrong passwords after which slapd locks an account. */
     static final int LOCKS_AFTER = 5;
@@ -81,13 +81,13 @@ public final class Slapd implements AutoCloseable {
 
     private void fill() throws LDAPException, LDIFException {
         add(
-                "dn: " + CampusDirectory.BASE + "\nobjectClass: dcObject\nobjectClass: organization\no: Example",
-                "dn: ou=people," + CampusDirectory.BASE + "\nobjectClass: organizationalUnit",
-                "dn: cn=policy," + CampusDirectory.BASE + "\nobjectClass: device\nobjectClass: pwdPolicy\n"
+                "dn: " + FakeDirectory.BASE + "\nobjectClass: dcObject\nobjectClass: organization\no: Example",
+                "dn: ou=people," + FakeDirectory.BASE + "\nobjectClass: organizationalUnit",
+                "dn: cn=policy," + FakeDirectory.BASE + "\nobjectClass: device\nobjectClass: pwdPolicy\n"
                         + "pwdAttribute: userPassword\npwdLockout: TRUE\npwdMustChange: TRUE\npwdMaxFailure: "
                         + LOCKS_AFTER,
-                "dn: " + CampusDirectory.SEARCHER.name() + "\nobjectClass: device\nobjectClass: simpleSecurityObject\n"
-                        + "userPassword: " + CampusDirectory.SEARCHER.password());
+                "dn: " + FakeDirectory.SEARCHER.name() + "\nobjectClass: device\nobjectClass: simpleSecurityObject\n"
+                        + "userPassword: " + FakeDirectory.SEARCHER.password());
     }
 
     /** Creates an RSA certificate, because Debian's slapd cannot read the keys that {@code dlsms certs} creates. */
@@ -138,14 +138,14 @@ public final class Slapd implements AutoCloseable {
                 """.replace("SLAPD", UNPACKED.toString())
                 .replace("KEYS", keys.toAbsolutePath().toString())
                 .replace("DATA", data.toString())
-                .replace("SEARCHER", CampusDirectory.SEARCHER.name())
-                .replace("BASE", CampusDirectory.BASE)
-                .replace("PASSWORD", CampusDirectory.PASSWORD);
+                .replace("SEARCHER", FakeDirectory.SEARCHER.name())
+                .replace("BASE", FakeDirectory.BASE)
+                .replace("PASSWORD", FakeDirectory.PASSWORD);
     }
 
     /** Opens a connection that is bound to the given DN. Throws if the password is refused. */
     LDAPConnection signedIn(String name) throws LDAPException {
-        return new LDAPConnection("127.0.0.1", port, name, CampusDirectory.PASSWORD);
+        return new LDAPConnection("127.0.0.1", port, name, FakeDirectory.PASSWORD);
     }
 
     /** @param entries the entries in LDIF */
@@ -159,23 +159,23 @@ public final class Slapd implements AutoCloseable {
 
     /** Adds a person, and returns their DN. */
     public String addPerson(String id) throws LDAPException, LDIFException {
-        String name = "uid=" + id + ",ou=people," + CampusDirectory.BASE;
-        add("dn: " + name + "\nobjectClass: inetOrgPerson\ncn: Ada\nsn: Ada\nuserPassword: "
-                + CampusDirectory.PASSWORD);
+        String name = "uid=" + id + ",ou=people," + FakeDirectory.BASE;
+        add("dn: " + name + "\nobjectClass: inetOrgPerson\ncn: Ada\nsn: Ada\nuserPassword: " + FakeDirectory.PASSWORD);
         return name;
     }
 
-    public DirectorySettings settings(DirectorySettings.People people, Optional<String> staff) {
-        String url = "ldaps://127.0.0.1:" + securePort + "/" + CampusDirectory.BASE;
+    public DirectorySettings settings(DirectorySettings.Lookup people, Optional<String> staff) {
+        String url = "ldaps://127.0.0.1:" + securePort + "/" + FakeDirectory.BASE;
         return new DirectorySettings(
                 DirectorySettings.Servers.of(url, Optional.of(authority), false),
                 people,
-                new DirectorySettings.Details(Optional.empty(), Optional.empty(), staff, Optional.empty(), false),
-                CampusDirectory.BUDGET);
+                new DirectorySettings.AttributeMapping(
+                        Optional.empty(), Optional.empty(), staff, Optional.empty(), false),
+                FakeDirectory.BUDGET);
     }
 
     @Override
     public void close() {
-        process.end("TERM");
+        process.stopWith("TERM");
     }
 }

@@ -3,8 +3,8 @@ package dlsms.integration.ldap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.unboundid.ldap.sdk.LDAPException;
-import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.integration.auth.AccountFault;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.integration.auth.AccountProblem;
 import dlsms.integration.auth.Person;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,21 +16,21 @@ class UniversityDirectoryTest {
 
     private static final String PERMANENT = "1b4e28ba-2fa1-11d2-883f-0016d3cca427";
 
-    private final LocalCounts wrong = new LocalCounts();
+    private final MemoryWrongPasswordCounter wrong = new MemoryWrongPasswordCounter();
 
-    private DirectoryAnswer ask(DirectorySettings settings, String typed, String password) {
+    private DirectoryResult ask(DirectorySettings settings, String typed, String password) {
         return new UniversityDirectory(settings, wrong)
-                .ask(new UniversityDirectory.Attempt(typed, password, true))
+                .authenticate(new UniversityDirectory.Attempt(typed, password, true))
                 .join();
     }
 
-    private DirectoryAnswer ask(DirectorySettings settings, String typed) {
-        return ask(settings, typed, CampusDirectory.PASSWORD);
+    private DirectoryResult ask(DirectorySettings settings, String typed) {
+        return ask(settings, typed, FakeDirectory.PASSWORD);
     }
 
-    private static Person person(DirectoryAnswer answer) {
-        assertThat(answer).isInstanceOf(DirectoryAnswer.Confirmed.class);
-        return ((DirectoryAnswer.Confirmed) answer).person();
+    private static Person person(DirectoryResult answer) {
+        assertThat(answer).isInstanceOf(DirectoryResult.Authenticated.class);
+        return ((DirectoryResult.Authenticated) answer).person();
     }
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class UniversityDirectoryTest {
             case FREEIPA -> new String[] {"ipaUniqueID: " + PERMANENT, "nsUniqueId: 5-5-5-5"};
             case DS_389 -> new String[] {"nsUniqueId: " + PERMANENT};
         };
-        try (var campus = new CampusDirectory(product)) {
+        try (var campus = new FakeDirectory(product)) {
             campus.add("s77", "Ada, Countess", permanent);
             String generated = campus.server()
                     .getEntry(campus.entry("s77", "Ada, Countess"), "entryUUID")
@@ -69,13 +69,15 @@ class UniversityDirectoryTest {
     @ParameterizedTest
     @EnumSource
     void wrongPasswordsAndUnknownUsersAreRefused(DirectoryProduct product) throws LDAPException {
-        try (var campus = new CampusDirectory(product)) {
+        try (var campus = new FakeDirectory(product)) {
             campus.add("s77", "Ada");
             for (DirectorySettings settings : new DirectorySettings[] {campus.settings(), campus.searching()}) {
                 for (String[] each : new String[][] {
-                    {"s77", "guessed"}, {"s77", ""}, {"s78", CampusDirectory.PASSWORD}, {"s*", CampusDirectory.PASSWORD}
+                    {"s77", "guessed"}, {"s77", ""}, {"s78", FakeDirectory.PASSWORD}, {"s*", FakeDirectory.PASSWORD}
                 }) {
-                    assertThat(ask(settings, each[0], each[1])).as(each[0]).isEqualTo(new DirectoryAnswer.Wrong());
+                    assertThat(ask(settings, each[0], each[1]))
+                            .as(each[0])
+                            .isEqualTo(new DirectoryResult.InvalidCredentials());
                 }
             }
         }
@@ -84,17 +86,17 @@ class UniversityDirectoryTest {
     @ParameterizedTest
     @EnumSource
     void unusableAccountIsDistinguishedFromAWrongPassword(DirectoryProduct product) throws LDAPException {
-        try (var campus = new CampusDirectory(product)) {
-            for (AccountFault fault : AccountFault.values()) {
+        try (var campus = new FakeDirectory(product)) {
+            for (AccountProblem fault : AccountProblem.values()) {
                 String id = "s" + fault.ordinal();
                 campus.add(id, id);
                 campus.close(campus.entry(id, id), fault);
-                boolean isOneSign = product == DirectoryProduct.OPENLDAP && fault == AccountFault.CLOSED;
+                boolean isOneSign = product == DirectoryProduct.OPENLDAP && fault == AccountProblem.CLOSED;
                 assertThat(ask(campus.settings(), id))
                         .isInstanceOfSatisfying(
-                                DirectoryAnswer.Closed.class,
-                                closed ->
-                                        assertThat(closed.fault()).isEqualTo(isOneSign ? AccountFault.LOCKED : fault));
+                                DirectoryResult.AccountUnusable.class,
+                                closed -> assertThat(closed.problem())
+                                        .isEqualTo(isOneSign ? AccountProblem.LOCKED : fault));
             }
         }
     }
@@ -102,7 +104,7 @@ class UniversityDirectoryTest {
     /** Eve's sign-in name is another user's account name. */
     @Test
     void signInNameNeverOpensAnotherUsersAccount() throws LDAPException {
-        try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
+        try (var campus = new FakeDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("ada", "Ada");
             campus.add("s66", "Eve", "userPrincipalName: ada@example.org");
             assertThat(person(ask(campus.settings(), "ada")).studentId()).isEqualTo("s66");
@@ -111,14 +113,14 @@ class UniversityDirectoryTest {
 
     @Test
     void nameSharedByTwoEntriesIsRefused() throws LDAPException {
-        try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
+        try (var campus = new FakeDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("s77", "Ada", "userPrincipalName: ada@example.org");
             campus.add("s77", "Eve");
             for (DirectorySettings settings : new DirectorySettings[] {campus.settings(), campus.searching()}) {
                 assertThat(ask(settings, settings.equals(campus.searching()) ? "s77" : "ada"))
                         .isInstanceOfSatisfying(
-                                DirectoryAnswer.Unclear.class,
-                                unclear -> assertThat(unclear.why()).startsWith("more than one entry"));
+                                DirectoryResult.Ambiguous.class,
+                                unclear -> assertThat(unclear.message()).startsWith("more than one entry"));
             }
         }
     }
@@ -126,9 +128,9 @@ class UniversityDirectoryTest {
     /** The only match below the base DN is a user with the same name from another domain. */
     @Test
     void userFromAnotherDomainIsRefused() throws LDAPException {
-        try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
-            campus.add("s77", "Eve", PersonEntries.PRINCIPAL + ": STAFF\\s77");
-            assertThat(ask(campus.settings(), "s77")).isInstanceOf(DirectoryAnswer.Unclear.class);
+        try (var campus = new FakeDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
+            campus.add("s77", "Eve", PersonEntryFinder.PRINCIPAL_ATTRIBUTE + ": STAFF\\s77");
+            assertThat(ask(campus.settings(), "s77")).isInstanceOf(DirectoryResult.Ambiguous.class);
         }
     }
 
@@ -136,28 +138,28 @@ class UniversityDirectoryTest {
     @ParameterizedTest
     @EnumSource
     void searchAccountIsRequiredIfUsersCannotReadTheirEntry(DirectoryProduct product) throws LDAPException {
-        try (var campus = new CampusDirectory(product)) {
+        try (var campus = new FakeDirectory(product)) {
             campus.add("s77", "Ada");
             campus.letOnlySearcherRead();
-            assertThat(ask(campus.settings(), "s77")).isInstanceOf(DirectoryAnswer.Unclear.class);
+            assertThat(ask(campus.settings(), "s77")).isInstanceOf(DirectoryResult.Ambiguous.class);
             assertThat(person(ask(campus.searching(), "s77")).studentId()).isEqualTo("s77");
         }
     }
 
     @Test
     void studentIdCanComeFromAnotherAttributeButMustBeUnambiguous() throws LDAPException {
-        try (var campus = new CampusDirectory(DirectoryProduct.OPENLDAP)) {
+        try (var campus = new FakeDirectory(DirectoryProduct.OPENLDAP)) {
             campus.add("ada", "Ada", "uid: countess", "employeeNumber: 77");
             campus.add("eve", "Eve", "employeeNumber: 66", "employeeNumber: 77");
             campus.add("bob", "Bob");
-            var details = new DirectorySettings.Details(
+            var details = new DirectorySettings.AttributeMapping(
                     Optional.of("employeeNumber"), Optional.empty(), Optional.empty(), Optional.empty(), false);
             var settings = campus.settings(new DirectorySettings.ByLogin(DirectoryProduct.OPENLDAP.login), details);
 
             assertThat(person(ask(campus.settings(), "ada")).studentId()).isEqualTo("ada");
             assertThat(person(ask(settings, "ada")).studentId()).isEqualTo("77");
             for (String unclear : new String[] {"eve", "bob"}) {
-                assertThat(ask(settings, unclear)).as(unclear).isInstanceOf(DirectoryAnswer.Unclear.class);
+                assertThat(ask(settings, unclear)).as(unclear).isInstanceOf(DirectoryResult.Ambiguous.class);
             }
         }
     }
@@ -165,28 +167,29 @@ class UniversityDirectoryTest {
     /** The last attempt is reserved for the account's owner, and a correct password resets the count. */
     @Test
     void wrongPasswordsForwardedToTheDirectoryAreLimited() throws LDAPException {
-        try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
+        try (var campus = new FakeDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("s77", "Ada");
             var directory = new UniversityDirectory(campus.searching(), wrong);
             for (int i = 1; i <= 5; i++) {
                 assertThat(directory
-                                .ask(new UniversityDirectory.Attempt(i % 2 == 0 ? "s77" : "S77", "guessed", false))
+                                .authenticate(
+                                        new UniversityDirectory.Attempt(i % 2 == 0 ? "s77" : "S77", "guessed", false))
                                 .join())
                         .isEqualTo(
                                 i <= 3
-                                        ? new DirectoryAnswer.Wrong()
-                                        : new DirectoryAnswer.TooManyWrong(CampusDirectory.BUDGET.pause()));
+                                        ? new DirectoryResult.InvalidCredentials()
+                                        : new DirectoryResult.TooManyFailures(FakeDirectory.BUDGET.resetAfter()));
             }
-            assertThat(ask(campus.searching(), "s77")).isInstanceOf(DirectoryAnswer.Confirmed.class);
+            assertThat(ask(campus.searching(), "s77")).isInstanceOf(DirectoryResult.Authenticated.class);
             assertThat(wrong.counts).isEmpty();
         }
     }
 
     @Test
     void unreachableDirectoryIsReported() throws LDAPException {
-        var campus = new CampusDirectory(DirectoryProduct.OPENLDAP);
+        var campus = new FakeDirectory(DirectoryProduct.OPENLDAP);
         DirectorySettings settings = campus.settings();
         campus.close();
-        assertThat(ask(settings, "s77")).isInstanceOf(DirectoryAnswer.Silent.class);
+        assertThat(ask(settings, "s77")).isInstanceOf(DirectoryResult.Unavailable.class);
     }
 }

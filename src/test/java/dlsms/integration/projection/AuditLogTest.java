@@ -2,9 +2,9 @@ package dlsms.integration.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,18 +21,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.All
 class AuditLogTest {
 
-    private static final Instant LATER = Library.START.plus(Duration.ofDays(1));
+    private static final Instant LATER = StandaloneLibrary.START.plus(Duration.ofDays(1));
 
-    private Site site;
+    private ProjectionFixture site;
     private Projection projection;
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        site = new Site(folder);
+        site = new ProjectionFixture(folder);
         site.library.furnished(3, 3);
         site.library.reserve(1, 1, 0, 2);
         site.library.reserve(2, 2, 0, 2);
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)), "100 % sure_ly ill");
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(1)), "100 % sure_ly ill");
         projection = site.start("n1");
         site.caughtUp();
         site.isRight();
@@ -81,30 +81,30 @@ class AuditLogTest {
     /** An erasure must neither look like tampering nor hide earlier tampering. */
     @Test
     void erasureNeitherBreaksSealsNorHidesTampering() {
-        site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
+        site.library.apply(new LibraryCommand.EraseUser(new UserId(1)));
         site.caughtUp();
         site.isRight();
         sql("UPDATE projection.audit_log SET actor = 'somebody else'"
                 + " WHERE event = 'Reserved' AND (after->>'user_id')::integer = 2");
-        site.library.apply(new SeatCommand.EraseUser(new UserId(2)));
+        site.library.apply(new LibraryCommand.EraseUser(new UserId(2)));
         site.caughtUp();
         assertThat(differences()).singleElement().asString().contains("changed since it was written");
     }
 
     @Test
     void groupThatAnEarlierErasureLeftIsRemovedWithoutHidingTampering() {
-        site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
-        site.library.apply(new SeatCommand.EraseUser(new UserId(2)));
+        site.library.apply(new LibraryCommand.EraseUser(new UserId(1)));
+        site.library.apply(new LibraryCommand.EraseUser(new UserId(2)));
         site.caughtUp();
         projection.close();
         String addGroup = """
                 UPDATE projection.audit_log SET after = after || '{"user_group":"access needs"}'
                 WHERE event = 'UserRegistered' AND (after->>'id')::integer = %d RETURNING number""";
         int cluster = (int) site.number("SELECT max(cluster) FROM projection.audit_log");
-        AuditSeal seal = site.library.source("n1").seal().orElseThrow();
+        AuditSealer seal = site.library.source("n1").sealer().orElseThrow();
         long sealed = site.number(addGroup.formatted(1));
         Jdbi.create(site.database::connect)
-                .useHandle(handle -> new AuditSeals(handle, cluster, seal).renew(List.of(sealed)));
+                .useHandle(handle -> new AuditSealWriter(handle, cluster, seal).reseal(List.of(sealed)));
         sql(addGroup.formatted(2));
         sql("UPDATE projection.audit_log SET actor = 'somebody else' WHERE after->>'user_group' <> '' AND number <> "
                 + sealed);
@@ -118,9 +118,10 @@ class AuditLogTest {
     }
 
     private List<String> found(Optional<Integer> user, String... words) {
-        var query = new AuditQuery(Library.START, LATER, user, Optional.empty(), List.of(words), Optional.empty(), 100);
-        return projection.audit(query).stream()
-                .map(each -> each.event() + ": " + each.text())
+        var query = new AuditQuery(
+                StandaloneLibrary.START, LATER, user, Optional.empty(), List.of(words), Optional.empty(), 100);
+        return projection.searchAudit(query).stream()
+                .map(each -> each.event() + ": " + each.describeChanges())
                 .toList();
     }
 
@@ -146,16 +147,16 @@ class AuditLogTest {
 
     @Test
     void pagingReturnsEachAuditEntryInOrder() {
-        var all = projection.audit(new AuditQuery(
-                Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), 100));
-        Optional<AuditQuery.LogPosition> at = Optional.empty();
+        var all = projection.searchAudit(new AuditQuery(
+                StandaloneLibrary.START, LATER, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), 100));
+        Optional<AuditQuery.RowPosition> at = Optional.empty();
         for (AuditEntry each : all) {
-            var next = projection.audit(
-                    new AuditQuery(Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), at, 1));
+            var next = projection.searchAudit(new AuditQuery(
+                    StandaloneLibrary.START, LATER, Optional.empty(), Optional.empty(), List.of(), at, 1));
             assertThat(next).containsExactly(each);
-            at = AuditQuery.LogPosition.parse(each.place().toString());
+            at = AuditQuery.RowPosition.parse(each.position().toString());
         }
-        assertThat(projection.audit(new AuditQuery(
+        assertThat(projection.searchAudit(new AuditQuery(
                         LATER, LATER.plusSeconds(1), Optional.empty(), Optional.empty(), List.of(), at, 1)))
                 .isEmpty();
     }

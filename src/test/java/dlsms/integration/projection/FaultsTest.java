@@ -2,11 +2,11 @@ package dlsms.integration.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.servers.TcpRelay;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ class FaultsTest {
     @TempDir
     Path folder;
 
-    private Site site;
+    private ProjectionFixture site;
 
     @BeforeEach
     void open() {
-        site = new Site(folder);
+        site = new ProjectionFixture(folder);
     }
 
     @AfterEach
@@ -51,7 +51,7 @@ class FaultsTest {
             site.library.reserve(1 + hour % 3, 1 + hour % 5, hour, hour + 1);
             if (hour % 3 == 0) {
                 long newest = site.library.machine.state().lastIds().reservation();
-                site.library.apply(new SeatCommand.Cancel(new ReservationId((int) newest)));
+                site.library.apply(new LibraryCommand.Cancel(new ReservationId((int) newest)));
             }
         }
     }
@@ -67,7 +67,7 @@ class FaultsTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(one.figures().events() + two.figures().events())
+        assertThat(one.statistics().events() + two.statistics().events())
                 .isEqualTo(site.number("SELECT count(*) FROM audit_log"));
     }
 
@@ -76,12 +76,13 @@ class FaultsTest {
         site.library.furnished(3, 5);
         var random = new Random(42);
         try (var relay = TcpRelay.to(site.database.port())) {
-            Projection projection = site.start(site.database.url(relay.port()), site.library.source("n1"), Site.LIMITS);
+            Projection projection =
+                    site.start(site.database.url(relay.port()), site.library.source("n1"), ProjectionFixture.LIMITS);
             int round = 0;
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (projection.figures().failures() < 12 && System.nanoTime() - deadline < 0) {
+            while (projection.statistics().failures() < 12 && System.nanoTime() - deadline < 0) {
                 // Half of the faults drop responses, so PostgreSQL does the work but the node never finds out.
-                var way = random.nextBoolean() ? TcpRelay.Way.TO_SERVER : TcpRelay.Way.TO_CLIENT;
+                var way = random.nextBoolean() ? TcpRelay.Direction.TO_SERVER : TcpRelay.Direction.TO_CLIENT;
                 relay.holdAfter(way, random.nextInt(8_000)).thenRun(relay::drop);
                 reserveHours(round * 5, round * 5 + 5);
                 site.library.noop();
@@ -92,7 +93,7 @@ class FaultsTest {
             relay.release();
             site.caughtUp();
             site.isRight();
-            assertThat(projection.figures().failures()).isGreaterThan(10);
+            assertThat(projection.statistics().failures()).isGreaterThan(10);
         }
     }
 
@@ -100,7 +101,8 @@ class FaultsTest {
     void projectionCatchesUpFromTheOutboxAfterAnOutage() {
         site.library.furnished(3, 5);
         try (var relay = TcpRelay.to(site.database.port())) {
-            Projection projection = site.start(site.database.url(relay.port()), site.library.source("n1"), Site.LIMITS);
+            Projection projection =
+                    site.start(site.database.url(relay.port()), site.library.source("n1"), ProjectionFixture.LIMITS);
             site.caughtUp();
             relay.cut();
             reserveHours(0, 200);
@@ -118,7 +120,8 @@ class FaultsTest {
         site.library.furnished(3, 5);
         try (var relay = TcpRelay.to(site.database.port())) {
             relay.cut();
-            Projection projection = site.start(site.database.url(relay.port()), site.library.source("n1"), Site.LIMITS);
+            Projection projection =
+                    site.start(site.database.url(relay.port()), site.library.source("n1"), ProjectionFixture.LIMITS);
             site.until(() -> projection.status(site.clock()).state() == ProjectionState.AWAY);
             assertThat(projection.status(site.clock()).index()).isEmpty();
             site.until(() -> projection.status(site.clock()).lag().compareTo(Duration.ofSeconds(1)) > 0);
@@ -132,22 +135,22 @@ class FaultsTest {
     @Test
     void errorIsReportedAndDoesNotStopTheProjector() {
         site.library.furnished(3, 5);
-        Source source = site.library.source("n1");
+        ProjectionSource source = site.library.source("n1");
         var broken = new AtomicBoolean(true);
-        var breaks = new Source(
+        var breaks = new ProjectionSource(
                 "n1",
-                source.cluster(),
+                source.clusterId(),
                 () -> {
                     if (broken.get()) {
                         throw new NoClassDefFoundError("of all things");
                     }
                     return true;
                 },
-                source.applied(),
+                source.appliedIndex(),
                 source.outbox(),
-                source.moments(),
+                source.snapshots(),
                 source.auditSecret());
-        Projection projection = site.start(site.database.url(), breaks, Site.LIMITS);
+        Projection projection = site.start(site.database.url(), breaks, ProjectionFixture.LIMITS);
         site.until(() -> projection.status(site.clock()).state() == ProjectionState.AWAY);
         assertThat(projection.status(site.clock()).problem()).contains("of all things");
 
@@ -177,7 +180,8 @@ class FaultsTest {
     void commitIsNotRepeatedAfterAFailedCallbackAndARestart() {
         site.library.furnished(3, 5);
         reserveHours(0, 10);
-        var deaf = new Projection(site.database.url(), site.library.source("n1"), Site.LIMITS, FaultsTest::dies);
+        var deaf = new Projection(
+                site.database.url(), site.library.source("n1"), ProjectionFixture.LIMITS, FaultsTest::dies);
         deaf.start();
         site.caughtUp();
         deaf.close();
@@ -200,8 +204,8 @@ class FaultsTest {
         site.caughtUp();
         old.close();
 
-        try (var late = new Library(other).furnished(3, 5)) {
-            Projection next = site.start(site.database.url(), late.source("n2"), Site.LIMITS);
+        try (var late = new StandaloneLibrary(other).furnished(3, 5)) {
+            Projection next = site.start(site.database.url(), late.source("n2"), ProjectionFixture.LIMITS);
             site.until(() -> next.status(site.clock()).state() == ProjectionState.WAITING);
             // Wait longer than a session may be idle in a transaction.
             var verified = CompletableFuture.supplyAsync(() -> next.verify(Duration.ofSeconds(60)));
@@ -209,7 +213,7 @@ class FaultsTest {
             for (int hour = 0; hour < 20; hour++) {
                 late.reserve(1 + hour % 3, 1 + hour % 5, hour, hour + 1);
                 if (hour % 3 == 0) {
-                    late.apply(new SeatCommand.Cancel(new ReservationId(hour + 1)));
+                    late.apply(new LibraryCommand.Cancel(new ReservationId(hour + 1)));
                 }
             }
             late.reserve(1, 1, 100, 101);
@@ -240,7 +244,7 @@ class FaultsTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(projection.figures().rebuilds()).isZero();
+        assertThat(projection.statistics().rebuilds()).isZero();
     }
 
     @Test
@@ -252,10 +256,10 @@ class FaultsTest {
         old.close();
         List<String> before = site.rows("SELECT * FROM reservations ORDER BY id");
 
-        try (var restored = new Library(other)) {
+        try (var restored = new StandaloneLibrary(other)) {
             restored.found("cluster-2").furnished(2, 2);
             restored.reserve(1, 1, 0, 1);
-            Projection next = site.start(site.database.url(), restored.source("r1"), Site.LIMITS);
+            Projection next = site.start(site.database.url(), restored.source("r1"), ProjectionFixture.LIMITS);
             site.until(() -> next.status(site.clock()).state() == ProjectionState.REFUSED);
             assertThat(next.status(site.clock()).problem())
                     .contains("cluster-1")
@@ -323,29 +327,29 @@ class FaultsTest {
         site.library.leads = true;
         site.until(() -> projection.status(site.clock()).state() == ProjectionState.STOPPED);
         assertThat(projection.status(site.clock()).problem()).contains("reservations 1 and 999 of seat 2");
-        assertThat(projection.figures().rebuilds()).isEqualTo(1);
+        assertThat(projection.statistics().rebuilds()).isEqualTo(1);
         assertThat(site.rows("SELECT id FROM reservations")).containsExactly("1");
 
         site.database.run("DROP TRIGGER plant ON projection.seats");
         projection.rebuild(false);
         site.caughtUp();
         site.isRight();
-        assertThat(projection.figures().rebuilds()).isEqualTo(2);
+        assertThat(projection.statistics().rebuilds()).isEqualTo(2);
     }
 
     @Test
     void stringsAndTimestampsThatPostgresRejectsAreSanitized() {
         site.library.furnished(1, 1);
         site.library.apply(
-                new SeatCommand.Register("N\0U\0L", "half \uD800 a pair, \"quoted\" \\ and \t", "h", Role.STUDENT));
-        site.library.apply(new SeatCommand.AddSeat("Br\0anch", "\0", true, true, false));
-        site.library.apply(new SeatCommand.Operation("text \0 \u0001 \u2028", "from\0"));
-        site.library.apply(new SeatCommand.JoinWaitlist(
+                new LibraryCommand.Register("N\0U\0L", "half \uD800 a pair, \"quoted\" \\ and \t", "h", Role.STUDENT));
+        site.library.apply(new LibraryCommand.AddSeat("Br\0anch", "\0", true, true, false));
+        site.library.apply(new LibraryCommand.Operation("text \0 \u0001 \u2028", "from\0"));
+        site.library.apply(new LibraryCommand.JoinWaitlist(
                 new UserId(1), Optional.of(new SeatId(2)), "", Optional.of(Instant.parse("+200000-01-01T00:00:00Z"))));
-        site.library.apply(new SeatCommand.Notify(new SeatId(2), "mess\0age"));
+        site.library.apply(new LibraryCommand.Notify(new SeatId(2), "mess\0age"));
         site.library.later(Duration.ofDays(365L * 20_000));
         site.library.reserve(1, 1, 0, 1);
-        site.library.apply(new SeatCommand.Register("S9", "far", "h", Role.STUDENT));
+        site.library.apply(new LibraryCommand.Register("S9", "far", "h", Role.STUDENT));
         site.start("n1");
         site.caughtUp();
 
@@ -383,8 +387,8 @@ class FaultsTest {
                         "audit_log: missing",
                         "audit_log 13/0: missing before it");
 
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(2)));
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(3)));
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(2)));
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(3)));
         reserveHours(10, 20);
         site.caughtUp();
         assertThat(projection.verify(Duration.ofSeconds(10)).differences()).hasSize(5);

@@ -3,11 +3,11 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
 import dlsms.feature.cluster.Projections;
-import dlsms.feature.loans.LoanStory;
-import dlsms.feature.loans.TermLibrary;
+import dlsms.feature.loans.AllocationFixture;
+import dlsms.feature.loans.LoanScenario;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Result;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.All
 class LoanTablesTest {
 
-    private final Databases.Fresh database = Databases.fresh();
+    private final TestDatabases.Fresh database = TestDatabases.fresh();
     private WebNode node;
 
     @Test
     void loanRowsMatchTheStateBeforeAndAfterARebuild(@TempDir Path folder) throws Exception {
         try (WebNode started = WebNode.withPostgres(folder, database.url())) {
             node = started;
-            var story = new LoanStory(node, () -> {});
+            var story = new LoanScenario(node, () -> {});
             story.untilFrozen();
             assertVerified();
             assertThat(database.rows("SELECT count(*), count(ticket), count(wishes) FROM applications"))
@@ -52,11 +52,11 @@ class LoanTablesTest {
         }
     }
 
-    private void checkRetention(TermLibrary term) {
-        propose(new NamesCommand.KeepNames(30));
+    private void checkRetention(AllocationFixture term) {
+        propose(new NameRetentionCommand.KeepNames(30));
         term.later(Duration.ofDays(200));
-        Instant old = node.one.gateway.now().minus(Duration.ofDays(31));
-        propose(new NamesCommand.DropNames(old, List.of(), List.of(), List.of(), List.of()));
+        Instant old = node.testNode.gateway.now().minus(Duration.ofDays(31));
+        propose(new NameRetentionCommand.DropNames(old, List.of(), List.of(), List.of(), List.of()));
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(database.rows("SELECT event FROM audit_log"
                                 + " WHERE coalesce(after, before)->>'user_id' IS NOT NULL OR reason <> ''"))
@@ -71,8 +71,8 @@ class LoanTablesTest {
         assertThat(database.rows("SELECT archived FROM allocations")).containsExactly("t");
     }
 
-    private void propose(SeatCommand command) {
-        assertThat(node.one
+    private void propose(LibraryCommand command) {
+        assertThat(node.testNode
                         .gateway
                         .propose(Call.bySystem("", Duration.ofSeconds(20)), command, answer -> true)
                         .join())
@@ -101,6 +101,6 @@ class LoanTablesTest {
     }
 
     private Projections projections() {
-        return node.one.upkeep.projections();
+        return node.testNode.upkeep.projections();
     }
 }

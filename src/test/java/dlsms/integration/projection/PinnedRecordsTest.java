@@ -3,11 +3,11 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.RecordCodec;
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.StateRecord;
-import dlsms.core.seat.state.PinnedState;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.state.PinnedState;
 import dlsms.engine.raft.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,12 +33,12 @@ class PinnedRecordsTest {
     /** A new column adds a key to these texts and so changes their seals. Existing keys and values must not change. */
     @Test
     void auditRowsHaveTheReleasedTextsAndSeals() throws IOException {
-        var seal = new AuditSeal(new byte[] {1, 2, 3});
+        var seal = new AuditSealer(new byte[] {1, 2, 3});
         assertPinned("audit-rows.txt", record -> {
-            EventText event = EventText.of(SeatEvent.Changed.added(Cause.NO_SHOW, record));
-            List<String> texts =
-                    AuditSeal.texts(new AuditRow(new LogPosition(1, 2), 0, Instant.EPOCH, Actor.SYSTEM, event));
-            return HexFormat.of().formatHex(seal.of(1, texts)) + " " + texts;
+            AuditEvent event = AuditEvent.of(LibraryEvent.Changed.added(Cause.NO_SHOW, record));
+            List<String> texts = AuditSealer.sealedValues(
+                    new AuditRow(new LogPosition(1, 2), 0, Instant.EPOCH, Actor.SYSTEM, event));
+            return HexFormat.of().formatHex(seal.compute(1, texts)) + " " + texts;
         });
     }
 

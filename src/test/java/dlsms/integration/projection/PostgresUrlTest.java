@@ -32,7 +32,7 @@ class PostgresUrlTest {
                 "jdbc:postgresql://h:1/db?user=u&password=p jdbc:postgresql://h:1/db?user=u&password=p"
             })
     void libpqAndJdbcUrlsAreConvertedToJdbc(String text, String jdbc) {
-        assertThat(PostgresUrl.parse(text).jdbc()).isEqualTo(jdbc);
+        assertThat(PostgresUrl.parse(text).jdbcUrl()).isEqualTo(jdbc);
     }
 
     @Test
@@ -47,11 +47,11 @@ class PostgresUrlTest {
 
     @Test
     void urlWithSeveralHostsIsRecognized() {
-        assertThat(PostgresUrl.parse("postgresql://h1,h2/db").namesSeveralHosts())
+        assertThat(PostgresUrl.parse("postgresql://h1,h2/db").hasMultipleHosts())
                 .isTrue();
-        assertThat(PostgresUrl.parse("jdbc:postgresql://h1:1,h2:2/db").namesSeveralHosts())
+        assertThat(PostgresUrl.parse("jdbc:postgresql://h1:1,h2:2/db").hasMultipleHosts())
                 .isTrue();
-        assertThat(PostgresUrl.parse("postgresql://h1/db").namesSeveralHosts()).isFalse();
+        assertThat(PostgresUrl.parse("postgresql://h1/db").hasMultipleHosts()).isFalse();
     }
 
     @Test

@@ -3,24 +3,24 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.SeatChanges;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.PlanShape;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.AccountCommand;
-import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.Outbox;
-import dlsms.core.storage.SeatStore;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -42,11 +42,11 @@ class ProjectorTest {
     @TempDir
     Path folder;
 
-    private Site site;
+    private ProjectionFixture site;
 
     @BeforeEach
     void open() {
-        site = new Site(folder);
+        site = new ProjectionFixture(folder);
     }
 
     @AfterEach
@@ -64,8 +64,9 @@ class ProjectorTest {
         site.caughtUp();
         first.close();
 
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(2)));
-        site.library.apply(new SeatCommand.ChangeEnd(new ReservationId(1), Library.START.plus(Duration.ofHours(3))));
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(2)));
+        site.library.apply(
+                new LibraryCommand.ChangeEnd(new ReservationId(1), StandaloneLibrary.START.plus(Duration.ofHours(3))));
         site.library.reserve(2, 1, 3, 4);
         site.start("n1");
         site.caughtUp();
@@ -85,8 +86,8 @@ class ProjectorTest {
         site.library.furnished(1, 1);
         var flag = new TreeMap<>(Map.of(BookingRule.LIMITS_FOR_DESK_STAFF, 1));
         var weekend = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY), "");
-        site.library.apply(new SeatCommand.SetBookingRules(Scope.ALL, flag));
-        site.library.apply(new SeatCommand.SetBookingRules(Scope.ALL, flag, weekend));
+        site.library.apply(new LibraryCommand.SetBookingRules(Scope.ALL, flag));
+        site.library.apply(new LibraryCommand.SetBookingRules(Scope.ALL, flag, weekend));
         site.start("n1");
         site.caughtUp();
 
@@ -102,14 +103,14 @@ class ProjectorTest {
         site.start("n1");
         site.caughtUp();
         String who = site.rows("SELECT name FROM users WHERE id = 1").getFirst();
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)), who + " is ill");
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(1)), who + " is ill");
         site.caughtUp();
         assertThat(site.rows("SELECT event, reason FROM audit_log WHERE reason <> ''"))
                 .containsExactly("Cancelled|" + who + " is ill");
         String named = "SELECT count(*) FROM audit_log WHERE concat(actor, before, after, reason) LIKE '%" + who + "%'";
         assertThat(site.rows(named)).doesNotContain("0");
 
-        site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
+        site.library.apply(new LibraryCommand.EraseUser(new UserId(1)));
         site.caughtUp();
         assertThat(site.rows(named)).containsExactly("0");
         assertThat(site.rows("SELECT student_id FROM users WHERE id = 1")).containsExactly("erased-1");
@@ -121,9 +122,9 @@ class ProjectorTest {
     void endedAccountKeepsItsReservationsButNotItsEmailAddress() {
         site.library.furnished(2, 1);
         site.library.reserve(1, 1, 0, 2);
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)));
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(1)));
         var ann = new UserId(1);
-        site.library.apply(new SeatCommand.ChangeUser(
+        site.library.apply(new LibraryCommand.ChangeUser(
                 ann, UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"))));
         site.library.apply(new AccountCommand.EndAccounts(List.of(ann), 0));
         site.start("n1");
@@ -146,10 +147,13 @@ class ProjectorTest {
         site.library.furnished(2, 3);
         site.library.reserve(1, 2, 0, 2);
         site.library.reserve(2, 1, 1, 3);
-        site.library.apply(new SeatCommand.CheckIn(new ReservationId(1)));
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(2)));
-        site.library.apply(new SeatCommand.JoinWaitlist(
-                new UserId(2), Optional.of(new SeatId(2)), "", Optional.of(Library.START.plus(Duration.ofHours(1)))));
+        site.library.apply(new LibraryCommand.CheckIn(new ReservationId(1)));
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(2)));
+        site.library.apply(new LibraryCommand.JoinWaitlist(
+                new UserId(2),
+                Optional.of(new SeatId(2)),
+                "",
+                Optional.of(StandaloneLibrary.START.plus(Duration.ofHours(1)))));
         site.start("n1");
         site.caughtUp();
 
@@ -171,7 +175,9 @@ class ProjectorTest {
         site.library.furnished(2, 2);
         site.start("n1");
         site.caughtUp();
-        var slot = new Slot(Library.START.minus(Duration.ofHours(50)), Library.START.minus(Duration.ofHours(48)));
+        var slot = new Slot(
+                StandaloneLibrary.START.minus(Duration.ofHours(50)),
+                StandaloneLibrary.START.minus(Duration.ofHours(48)));
         var rows = Stream.of(Reservation.Status.NO_SHOW, Reservation.Status.COMPLETED)
                 .map(status -> new ImportReservations.Row(
                         new UserId(1),
@@ -192,7 +198,7 @@ class ProjectorTest {
                 .containsExactly("1", "2");
 
         var corrected = new ImportReservations.Row(
-                Reservation.NAMELESS,
+                Reservation.ANONYMOUS_USER,
                 new SeatId(2),
                 slot,
                 Reservation.Status.COMPLETED,
@@ -211,16 +217,16 @@ class ProjectorTest {
     void closuresWaitlistPeriodsAndPlansAreProjectedAndVerified() {
         site.library.furnished(2, 2);
         site.library.reserve(1, 1, 0, 2);
-        var slot = new Slot(Library.START, Library.START.plus(Duration.ofHours(1)));
-        site.library.apply(new SeatCommand.JoinWaitlist(
+        var slot = new Slot(StandaloneLibrary.START, StandaloneLibrary.START.plus(Duration.ofHours(1)));
+        site.library.apply(new LibraryCommand.JoinWaitlist(
                 new UserId(2), Optional.of(new SeatId(1)), "", Optional.of(slot.start()), Optional.of(slot.end())));
-        site.library.apply(new SeatCommand.JoinWaitlist(
+        site.library.apply(new LibraryCommand.JoinWaitlist(
                 new UserId(2), Optional.empty(), "Main", Optional.empty(), Optional.empty(), "Zone"));
-        site.library.apply(new SeatCommand.ImportSeats(List.of(new SeatCommand.SeatRow(
+        site.library.apply(new LibraryCommand.ImportSeats(List.of(new LibraryCommand.SeatRow(
                 Optional.of(new SeatId(2)), "Main", "Zone", SeatChanges.closed(slot, "Painters")))));
         var table = new PlanShape(PlanShape.Kind.TABLE, 1, 2, 3, 4, "T");
-        site.library.apply(new SeatCommand.SetTexts("cy", new TreeMap<>(Map.of("language:name", "Cymraeg")), true));
-        site.library.apply(new SeatCommand.ChangePlace(
+        site.library.apply(new LibraryCommand.SetTexts("cy", new TreeMap<>(Map.of("language:name", "Cymraeg")), true));
+        site.library.apply(new LibraryCommand.ChangePlace(
                 new Scope("Main", "Zone"),
                 new PlaceDetails.Change(
                                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of(table)))
@@ -244,7 +250,7 @@ class ProjectorTest {
         site.library.furnished(1, 1);
         site.start("n1");
         site.library.reserve(1, 1, 0, 2);
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)));
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(1)));
         site.caughtUp();
 
         assertThat(site.rows(
@@ -264,9 +270,9 @@ class ProjectorTest {
     void auditLogRecordsTheOldAndNewRetention() {
         site.library.furnished(1, 1);
         site.start("n1");
-        site.library.apply(new SeatCommand.SetRetention(7));
-        site.library.apply(new SeatCommand.SetRetention(30));
-        site.library.apply(new SeatCommand.SetRetention(0));
+        site.library.apply(new LibraryCommand.SetRetention(7));
+        site.library.apply(new LibraryCommand.SetRetention(30));
+        site.library.apply(new LibraryCommand.SetRetention(0));
         site.caughtUp();
 
         assertThat(site.rows("SELECT before->>'days', after->>'days' FROM audit_log WHERE event = 'RetentionSet'"
@@ -323,8 +329,8 @@ class ProjectorTest {
         site.library.reserve(1, 1, 0, 2);
         long bytes = outbox.size().bytes() - before;
 
-        assertThat(60 * 11_000L).isLessThan(SeatStore.OUTBOX_ENTRIES_MAX);
-        assertThat(60 * 11_000 * bytes).isPositive().isLessThan(SeatStore.OUTBOX_BYTES_MAX);
+        assertThat(60 * 11_000L).isLessThan(LibraryStore.OUTBOX_ENTRIES_MAX);
+        assertThat(60 * 11_000 * bytes).isPositive().isLessThan(LibraryStore.OUTBOX_BYTES_MAX);
     }
 
     @Test

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tier.All
 class ReaderGrantsTest {
 
-    private final Databases.Fresh fresh = Databases.fresh();
+    private final TestDatabases.Fresh fresh = TestDatabases.fresh();
     private final String reader = "Reader of " + fresh.name();
 
     @BeforeEach
     void createReader() {
-        new Databases.Fresh(fresh.port(), "postgres").run("CREATE ROLE \"" + reader + "\"");
+        new TestDatabases.Fresh(fresh.port(), "postgres").run("CREATE ROLE \"" + reader + "\"");
     }
 
     @ParameterizedTest
@@ -72,7 +72,7 @@ class ReaderGrantsTest {
         Flyway.configure()
                 .dataSource("jdbc:postgresql://localhost:" + fresh.port() + "/" + fresh.name(), fresh.name(), "")
                 .defaultSchema("projection")
-                .locations(Tables.MIGRATIONS.getFirst())
+                .locations(SchemaMigrator.MIGRATION_LOCATIONS.getFirst())
                 .target(version)
                 .load()
                 .migrate();
@@ -83,8 +83,8 @@ class ReaderGrantsTest {
     }
 
     private void upgrade() {
-        try (var database = new Database(fresh.url(), "n1", Tables.MIGRATIONS)) {
-            database.inTransaction(Positions::read);
+        try (var database = new Database(fresh.url(), "n1", SchemaMigrator.MIGRATION_LOCATIONS)) {
+            database.inTransaction(PositionTable::read);
         }
     }
 

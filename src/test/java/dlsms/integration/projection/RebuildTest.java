@@ -2,11 +2,11 @@ package dlsms.integration.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
-import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.servers.TcpRelay;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -31,11 +31,11 @@ class RebuildTest {
     @TempDir
     Path folder;
 
-    private Site site;
+    private ProjectionFixture site;
     private int hour;
 
     private void open(long outboxEntriesMax) {
-        site = new Site(folder, outboxEntriesMax);
+        site = new ProjectionFixture(folder, outboxEntriesMax);
         site.library.furnished(4, 6);
     }
 
@@ -51,12 +51,12 @@ class RebuildTest {
             site.library.reserve(1 + hour % 4, 1 + hour % 6, hour, hour + 2);
             site.library.reserve(1 + (hour + 1) % 4, 1 + hour % 6, hour + 2, hour + 3);
             int newest = site.library.machine.state().lastIds().reservation();
-            site.library.apply(new SeatCommand.Cancel(new ReservationId(newest)));
-            site.library.apply(new SeatCommand.Cancel(new ReservationId(Math.max(1, newest / 2))));
-            site.library.apply(new SeatCommand.JoinWaitlist(
+            site.library.apply(new LibraryCommand.Cancel(new ReservationId(newest)));
+            site.library.apply(new LibraryCommand.Cancel(new ReservationId(Math.max(1, newest / 2))));
+            site.library.apply(new LibraryCommand.JoinWaitlist(
                     new UserId(1 + hour % 4), Optional.of(new SeatId(1 + hour % 6)), "", Optional.empty()));
             int waiting = site.library.machine.state().lastIds().waitlist();
-            site.library.apply(new SeatCommand.LeaveWaitlist(new WaitlistId(Math.max(1, waiting - hour % 5))));
+            site.library.apply(new LibraryCommand.LeaveWaitlist(new WaitlistId(Math.max(1, waiting - hour % 5))));
         }
     }
 
@@ -73,7 +73,7 @@ class RebuildTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(after.figures().rebuilds()).isEqualTo(1);
+        assertThat(after.statistics().rebuilds()).isEqualTo(1);
         List<String> gaps = site.rows("SELECT after->>'from', after->>'to' FROM audit_log WHERE event = 'Gap'");
         assertThat(gaps).hasSize(1);
         long to = Long.parseLong(gaps.getFirst().split("\\|")[1]);
@@ -89,12 +89,12 @@ class RebuildTest {
     void newDatabaseIsFilledFromTheState() {
         open(20);
         applyChanges(40);
-        var fewBytes = new ProjectionLimits(100, 300, 7, SMALL.pace(), SMALL.poll(), SMALL.backoffMax());
+        var fewBytes = new ProjectionLimits(100, 300, 7, SMALL.batchDelay(), SMALL.pollInterval(), SMALL.backoffMax());
         Projection projection = site.start("n1", fewBytes);
         site.caughtUp();
 
         site.isRight();
-        assertThat(projection.figures().batches())
+        assertThat(projection.statistics().batches())
                 .as("of events that the rebuild has left out")
                 .isZero();
         assertThat(site.rows("SELECT after->>'from' FROM audit_log WHERE event = 'Gap'"))
@@ -115,11 +115,11 @@ class RebuildTest {
         try (var relay = TcpRelay.to(site.database.port())) {
             relay.delay(Duration.ofMillis(2));
             Projection projection = site.start(site.database.url(relay.port()), site.library.source("n1"), SMALL);
-            site.until(() -> projection.figures().rowsRebuilt() > 0);
+            site.until(() -> projection.statistics().rowsRebuilt() > 0);
             long begun = site.library.applied();
             site.until(() -> projection.status(site.clock()).state() == ProjectionState.PROJECTING);
             assertThat(site.library.applied() - begun).isGreaterThan(80);
-            assertThat(projection.figures().rebuilds()).isEqualTo(1);
+            assertThat(projection.statistics().rebuilds()).isEqualTo(1);
             on.set(false);
             load.join();
             site.caughtUp();
@@ -147,7 +147,7 @@ class RebuildTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(projection.figures().rebuilds()).isEqualTo(2);
+        assertThat(projection.statistics().rebuilds()).isEqualTo(2);
         assertThat(site.rows("SELECT after->>'from' FROM audit_log WHERE event = 'Gap'"))
                 .isEmpty();
     }
@@ -158,14 +158,15 @@ class RebuildTest {
         site.start("n1", SMALL);
         site.caughtUp();
         try (var database = new Database(site.database.url(), "late")) {
-            Position seen = database.inTransaction(Positions::read).orElseThrow();
+            ProjectionPosition seen =
+                    database.inTransaction(PositionTable::read).orElseThrow();
             applyChanges(3);
             site.caughtUp();
-            assertThat((boolean) database.inTransaction(handle -> Positions.wantRebuild(handle, seen)))
+            assertThat((boolean) database.inTransaction(handle -> PositionTable.requestRebuild(handle, seen)))
                     .isFalse();
-            Position now = database.inTransaction(Positions::read).orElseThrow();
-            assertThat(now.rebuildWanted()).isFalse();
-            assertThat((boolean) database.inTransaction(handle -> Positions.wantRebuild(handle, now)))
+            ProjectionPosition now = database.inTransaction(PositionTable::read).orElseThrow();
+            assertThat(now.isRebuildRequested()).isFalse();
+            assertThat((boolean) database.inTransaction(handle -> PositionTable.requestRebuild(handle, now)))
                     .isTrue();
         }
         site.caughtUp();
@@ -206,7 +207,7 @@ class RebuildTest {
                 applyChanges(2);
                 site.pause(Duration.ofMillis(random.nextInt(80)));
                 // Drop the connection without warning, as killing the process would.
-                var way = random.nextBoolean() ? TcpRelay.Way.TO_SERVER : TcpRelay.Way.TO_CLIENT;
+                var way = random.nextBoolean() ? TcpRelay.Direction.TO_SERVER : TcpRelay.Direction.TO_CLIENT;
                 relay.hold(way);
                 relay.drop();
                 one.close();
@@ -239,10 +240,10 @@ class RebuildTest {
     void pastReservationsStayInPostgresUntilRetentionDeletesThem() {
         open(100_000);
         site.library.reserve(1, 1, 0, 1);
-        site.library.apply(new SeatCommand.CheckIn(new ReservationId(1)));
+        site.library.apply(new LibraryCommand.CheckIn(new ReservationId(1)));
         site.library.reserve(2, 2, 0, 1);
-        site.library.later(Duration.ofHours(2)).apply(new SeatCommand.Tick());
-        site.library.later(Duration.ofDays(3)).apply(new SeatCommand.Tick());
+        site.library.later(Duration.ofHours(2)).apply(new LibraryCommand.Tick());
+        site.library.later(Duration.ofDays(3)).apply(new LibraryCommand.Tick());
         site.library.reserve(3, 3, 75, 76);
         Projection projection = site.start("n1", SMALL);
         site.caughtUp();
@@ -253,8 +254,8 @@ class RebuildTest {
         site.isRight();
 
         var told = site.told();
-        site.library.apply(new SeatCommand.SetRetention(1));
-        site.library.later(Duration.ofHours(1)).apply(new SeatCommand.DropHistory());
+        site.library.apply(new LibraryCommand.SetRetention(1));
+        site.library.later(Duration.ofHours(1)).apply(new LibraryCommand.DropHistory());
         site.caughtUp();
         assertThat(site.rows("SELECT id FROM reservations")).containsExactly("3");
         assertThat(site.rows("SELECT after FROM audit_log WHERE event = 'HistoryDropped'"))

@@ -2,11 +2,11 @@ package dlsms.integration.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,23 +27,25 @@ class ReportsTest {
     @TempDir
     Path folder;
 
-    private Site site;
+    private ProjectionFixture site;
 
     /** Seats 1 and 3 are in the branch Science, and 2 and 4 in Main. The scenario starts at 08:00. */
     @BeforeEach
     void open() {
-        site = new Site(folder);
+        site = new ProjectionFixture(folder);
         site.library.furnished(2, 4);
         site.library.reserve(1, 1, 0, 2);
-        site.library.apply(new SeatCommand.CheckIn(new ReservationId(1)));
+        site.library.apply(new LibraryCommand.CheckIn(new ReservationId(1)));
         site.library.reserve(2, 3, 0, 1);
         site.library.reserve(2, 2, 0, 1);
-        site.library.apply(new SeatCommand.Cancel(new ReservationId(3)));
-        site.library.later(Duration.ofHours(3)).apply(new SeatCommand.Tick());
-        site.library.apply(new SeatCommand.Reserve(
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(3)));
+        site.library.later(Duration.ofHours(3)).apply(new LibraryCommand.Tick());
+        site.library.apply(new LibraryCommand.Reserve(
                 new UserId(1),
                 new SeatId(3),
-                new Slot(Library.START.plus(Duration.ofMinutes(210)), Library.START.plus(Duration.ofMinutes(255)))));
+                new Slot(
+                        StandaloneLibrary.START.plus(Duration.ofMinutes(210)),
+                        StandaloneLibrary.START.plus(Duration.ofMinutes(255)))));
         site.start("n1");
         site.caughtUp();
     }
@@ -73,7 +75,7 @@ class ReportsTest {
 
     @Test
     void movedReservationIsNotCountedAsCancelled() {
-        site.library.apply(new SeatCommand.Move(new ReservationId(4), new SeatId(1)));
+        site.library.apply(new LibraryCommand.Move(new ReservationId(4), new SeatId(1)));
         site.caughtUp();
 
         assertThat(site.rows("SELECT id FROM reservations WHERE continued")).containsExactly("4");

@@ -3,19 +3,19 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.ReservationCodec;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.GuestRemoval;
-import dlsms.core.seat.ImportSource;
-import dlsms.core.seat.Party;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.Stay;
-import dlsms.core.seat.value.Proof;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Guest;
+import dlsms.core.model.GuestRemoval;
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.Party;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.Stay;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,32 +35,32 @@ class ReservationFieldsTest {
             NOW,
             Optional.empty(),
             Optional.empty(),
-            ReservationDetails.USUAL);
+            ReservationDetails.DEFAULT);
 
     /** One example for each field, keyed by the field's name in the API and in PostgreSQL. */
     private static final Map<String, ReservationDetails> EXAMPLES = Map.ofEntries(
             Map.entry("first_id", ReservationDetails.movedFrom(USUAL)),
-            Map.entry("proof", ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE))),
+            Map.entry("proof", ReservationDetails.DEFAULT.withProof(Optional.of(Proof.GATE))),
             Map.entry(
                     "continued",
-                    ReservationDetails.USUAL.with(new Stay(
+                    ReservationDetails.DEFAULT.with(new Stay(
                             Optional.of(NOW),
                             Optional.of(NOW.plusSeconds(1)),
                             Optional.of(NOW.plusSeconds(60)),
                             true,
                             Optional.of(NOW.plusSeconds(2)),
                             Optional.of(NOW.plusSeconds(90))))),
-            Map.entry("series_id", ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1)))),
-            Map.entry("interrupted", ReservationDetails.USUAL.withInterrupted(true)),
+            Map.entry("series_id", ReservationDetails.DEFAULT.withSeries(Optional.of(new ReservationId(1)))),
+            Map.entry("interrupted", ReservationDetails.DEFAULT.withInterrupted(true)),
             Map.entry(
                     "source_id",
-                    ReservationDetails.USUAL.withSource(Optional.of(new ImportSource("cs_1", Optional.of(NOW))))),
-            Map.entry("uncounted", ReservationDetails.USUAL.withUncounted(true)),
-            Map.entry("counted_from", ReservationDetails.USUAL.withCountedFrom(Optional.of(NOW))),
-            Map.entry("reported_at", ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true))),
+                    ReservationDetails.DEFAULT.withSource(Optional.of(new ImportSource("cs_1", Optional.of(NOW))))),
+            Map.entry("uncounted", ReservationDetails.DEFAULT.withUncounted(true)),
+            Map.entry("counted_from", ReservationDetails.DEFAULT.withCountedFrom(Optional.of(NOW))),
+            Map.entry("reported_at", ReservationDetails.DEFAULT.with(new ReservationDetails.EmptyReport(NOW, true))),
             Map.entry(
                     "party",
-                    ReservationDetails.USUAL.with(new Party(
+                    ReservationDetails.DEFAULT.with(new Party(
                             3,
                             List.of(new Guest(new UserId(2), true, 1, Optional.of(false))),
                             2,
@@ -72,10 +72,10 @@ class ReservationFieldsTest {
                             true,
                             Optional.of(new GuestRemoval(
                                     NOW, Optional.of(NOW.minusSeconds(1)), Optional.of(NOW.minusSeconds(2))))))),
-            Map.entry("room_answer", ReservationDetails.USUAL.withRoomAnswer("Seminar")),
-            Map.entry("extensions", ReservationDetails.USUAL.withExtensions(2)),
-            Map.entry("no_check_in", ReservationDetails.USUAL.withNoCheckIn(true)),
-            Map.entry("seat_problem", ReservationDetails.USUAL.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));
+            Map.entry("room_answer", ReservationDetails.DEFAULT.withRoomAnswer("Seminar")),
+            Map.entry("extensions", ReservationDetails.DEFAULT.withExtensions(2)),
+            Map.entry("no_check_in", ReservationDetails.DEFAULT.withNoCheckIn(true)),
+            Map.entry("seat_problem", ReservationDetails.DEFAULT.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));
 
     /** Fields with a different name in the API. It exposes only whether an empty-seat report is open. */
     private static final Map<String, String> OTHER_NAMES_IN_API =
@@ -94,13 +94,13 @@ class ReservationFieldsTest {
                     .as("%s in ReservationCodec", field)
                     .isEqualTo(example);
             if (example.hasRoomAnswer()) {
-                assertThat(RecordTable.json(example))
+                assertThat(RecordTable.toJson(example))
                         .as("answers stay out of PostgreSQL")
-                        .isEqualTo(RecordTable.json(USUAL));
+                        .isEqualTo(RecordTable.toJson(USUAL));
             } else {
-                assertThat(RecordTable.json(example).get(field))
+                assertThat(RecordTable.toJson(example).get(field))
                         .as("%s in RecordTable", field)
-                        .isNotEqualTo(RecordTable.json(USUAL).get(field));
+                        .isNotEqualTo(RecordTable.toJson(USUAL).get(field));
             }
             assertThat(dlsms.wire.v1.Reservation.getDescriptor()
                             .findFieldByName(OTHER_NAMES_IN_API.getOrDefault(field, field)))

@@ -3,7 +3,7 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.net.tls.Authority;
+import dlsms.net.tls.CertificateAuthority;
 import dlsms.servers.RealPostgres;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -20,8 +20,9 @@ class SecureDatabaseTest {
     @Test
     void tlsConnectionRequiresATrustedServerCertificate(@TempDir Path folder) throws IOException {
         var now = Instant.now();
-        Path keys = Authority.in(folder.resolve("ca"), now).issue("db", List.of("127.0.0.1"), now);
-        Path strangers = Authority.in(folder.resolve("other"), now).issue("db", List.of("127.0.0.1"), now);
+        Path keys = CertificateAuthority.openOrCreate(folder.resolve("ca"), now).issue("db", List.of("127.0.0.1"), now);
+        Path strangers =
+                CertificateAuthority.openOrCreate(folder.resolve("other"), now).issue("db", List.of("127.0.0.1"), now);
         try (var postgres = RealPostgres.withKeys("secure-database-test", keys)) {
             try (var database = new Database(url(postgres, keys), "n1")) {
                 assertThat(database.<Boolean>inTransaction(

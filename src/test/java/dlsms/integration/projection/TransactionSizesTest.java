@@ -28,7 +28,7 @@ class TransactionSizesTest {
     @TempDir
     Path folder;
 
-    private Site site;
+    private ProjectionFixture site;
     private int hour;
 
     private static ProjectionLimits limits(int entries, long bytes) {
@@ -38,7 +38,7 @@ class TransactionSizesTest {
 
     @BeforeEach
     void open() {
-        site = new Site(folder);
+        site = new ProjectionFixture(folder);
         site.library.furnished(4, 6);
         reserve(20);
     }
@@ -100,8 +100,8 @@ class TransactionSizesTest {
         site.database.run("UPDATE projection.position SET rebuild_wanted = true");
         Projection projection = site.start("n2", FEW_BYTES);
         site.caughtUp();
-        assertThat(projection.figures().rebuilds()).isEqualTo(1);
-        assertThat(projection.figures().batches()).isZero();
+        assertThat(projection.statistics().rebuilds()).isEqualTo(1);
+        assertThat(projection.statistics().batches()).isZero();
         assertCutByBytes(from, bytes);
     }
 

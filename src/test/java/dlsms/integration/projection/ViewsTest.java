@@ -24,17 +24,17 @@ class ViewsTest {
     @TempDir
     Path folder;
 
-    private final Databases.Fresh fresh = Databases.fresh();
+    private final TestDatabases.Fresh fresh = TestDatabases.fresh();
 
     @ParameterizedTest
     @ValueSource(ints = {2, 32})
     void upgradeGivesTheViewsOfANewDatabaseAndKeepsDependentViews(int version) throws IOException {
         startReleasedNode(version);
         fresh.run("CREATE SCHEMA own; CREATE VIEW own.seats AS SELECT id FROM public.seats");
-        Databases.Fresh empty = Databases.fresh();
+        TestDatabases.Fresh empty = TestDatabases.fresh();
 
-        start(fresh, Tables.MIGRATIONS);
-        start(empty, Tables.MIGRATIONS);
+        start(fresh, SchemaMigrator.MIGRATION_LOCATIONS);
+        start(empty, SchemaMigrator.MIGRATION_LOCATIONS);
 
         assertThat(definitions(fresh)).isEqualTo(definitions(empty));
         assertThat(fresh.rows("SELECT weekdays FROM booking_rules")).isEmpty();
@@ -47,7 +47,7 @@ class ViewsTest {
         fresh.run("CREATE OR REPLACE VIEW branches AS SELECT branch FROM projection.branches WHERE branch <> 'later'");
         List<String> later = definitions(fresh);
 
-        start(fresh, Tables.MIGRATIONS);
+        start(fresh, SchemaMigrator.MIGRATION_LOCATIONS);
         startReleasedNode(2);
         startReleasedNode(32);
 
@@ -56,7 +56,7 @@ class ViewsTest {
 
     @Test
     void migrationWithOnlyACommentReplacesTheViews() throws IOException {
-        start(fresh, Tables.MIGRATIONS);
+        start(fresh, SchemaMigrator.MIGRATION_LOCATIONS);
         List<String> defined = definitions(fresh);
         fresh.run("CREATE OR REPLACE VIEW branches AS SELECT branch FROM projection.branches");
 
@@ -69,10 +69,11 @@ class ViewsTest {
     void newestMigrationIsRepeatedIfTheViewsFail() throws IOException {
         startReleasedNode(32);
         fresh.run("ALTER VIEW branches RENAME COLUMN branch TO renamed");
-        assertThatThrownBy(() -> start(fresh, Tables.MIGRATIONS)).hasStackTraceContaining("renamed");
+        assertThatThrownBy(() -> start(fresh, SchemaMigrator.MIGRATION_LOCATIONS))
+                .hasStackTraceContaining("renamed");
         fresh.run("ALTER VIEW branches RENAME COLUMN renamed TO branch");
 
-        start(fresh, Tables.MIGRATIONS);
+        start(fresh, SchemaMigrator.MIGRATION_LOCATIONS);
 
         assertThat(fresh.rows("SELECT weekdays FROM booking_rules")).isEmpty();
     }
@@ -89,7 +90,7 @@ class ViewsTest {
             }
         }
         Flyway.configure()
-                .dataSource(fresh.url().jdbc(), fresh.name(), "")
+                .dataSource(fresh.url().jdbcUrl(), fresh.name(), "")
                 .defaultSchema("projection")
                 .locations("filesystem:" + scripts)
                 .load()
@@ -99,16 +100,16 @@ class ViewsTest {
     private List<String> ofNextRelease() throws IOException {
         Path scripts = Files.createTempDirectory(folder, "next");
         Files.writeString(scripts.resolve("V9000__views.sql"), "-- Only the views change.\n");
-        return List.of(Tables.MIGRATIONS.getFirst(), "filesystem:" + scripts);
+        return List.of(SchemaMigrator.MIGRATION_LOCATIONS.getFirst(), "filesystem:" + scripts);
     }
 
-    private static void start(Databases.Fresh target, List<String> migrations) {
+    private static void start(TestDatabases.Fresh target, List<String> migrations) {
         try (var database = new Database(target.url(), "n1", migrations)) {
-            database.inTransaction(Positions::read);
+            database.inTransaction(PositionTable::read);
         }
     }
 
-    private static List<String> definitions(Databases.Fresh target) {
+    private static List<String> definitions(TestDatabases.Fresh target) {
         return target.rows("SELECT viewname, definition FROM pg_views WHERE schemaname = 'public' ORDER BY viewname");
     }
 }

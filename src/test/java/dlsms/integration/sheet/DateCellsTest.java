@@ -53,7 +53,7 @@ class DateCellsTest {
                 "46380"
             })
     void dateIsParsedInManyFormats(String cell) {
-        assertThat(DateCells.date(cell)).contains(CHRISTMAS_EVE);
+        assertThat(DateCells.parseDate(cell)).contains(CHRISTMAS_EVE);
         assertThat(DateCells.isAmbiguous(cell)).isFalse();
     }
 
@@ -72,25 +72,25 @@ class DateCellsTest {
                 "Dezember 2026"
             })
     void invalidDatesAreRejected(String cell) {
-        assertThat(DateCells.date(cell)).isEmpty();
+        assertThat(DateCells.parseDate(cell)).isEmpty();
     }
 
     @Test
     void ambiguousDateIsRejected() {
-        assertThat(DateCells.date("3/4/2027")).isEmpty();
+        assertThat(DateCells.parseDate("3/4/2027")).isEmpty();
         assertThat(DateCells.isAmbiguous("3/4/2027")).isTrue();
-        assertThat(DateCells.date("4/4/2027")).contains(LocalDate.of(2027, 4, 4));
-        assertThat(DateCells.problem("3/4/2027")).contains("can be two dates", "2026-12-24");
-        assertThat(DateCells.problem("Fri, 24 Dec 2026")).contains("is a Thursday");
+        assertThat(DateCells.parseDate("4/4/2027")).contains(LocalDate.of(2027, 4, 4));
+        assertThat(DateCells.errorMessage("3/4/2027")).contains("can be two dates", "2026-12-24");
+        assertThat(DateCells.errorMessage("Fri, 24 Dec 2026")).contains("is a Thursday");
     }
 
     @Test
     void unambiguousDateDeterminesTheColumnsDayMonthOrder() {
-        Order british = DateCells.order(List.of("3/4/2027", "Mo", "1/12/2027 - 24/12/2027", "4/4/2027"));
-        assertThat(DateCells.date("3/4/2027", british)).contains(LocalDate.of(2027, 4, 3));
-        Order american = DateCells.order(List.of("3/4/2027", "12/24/2027"));
-        assertThat(DateCells.date("3/4/2027", american)).contains(LocalDate.of(2027, 3, 4));
-        assertThat(DateCells.order(List.of("12/24/2027", "24/12/2027"))).isEqualTo(Order.UNKNOWN);
+        Order british = DateCells.inferOrder(List.of("3/4/2027", "Mo", "1/12/2027 - 24/12/2027", "4/4/2027"));
+        assertThat(DateCells.parseDate("3/4/2027", british)).contains(LocalDate.of(2027, 4, 3));
+        Order american = DateCells.inferOrder(List.of("3/4/2027", "12/24/2027"));
+        assertThat(DateCells.parseDate("3/4/2027", american)).contains(LocalDate.of(2027, 3, 4));
+        assertThat(DateCells.inferOrder(List.of("12/24/2027", "24/12/2027"))).isEqualTo(Order.UNKNOWN);
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class DateCellsTest {
                 "46380 - 2027-01-01"
             })
     void periodIsParsedInManyFormats(String cell) {
-        assertThat(DateCells.period(cell, Order.UNKNOWN)).contains(period("2026-12-24", "2027-01-01"));
+        assertThat(DateCells.parsePeriod(cell, Order.UNKNOWN)).contains(period("2026-12-24", "2027-01-01"));
     }
 
     @ParameterizedTest
@@ -144,7 +144,7 @@ class DateCellsTest {
                 "24-26.12.2026"
             })
     void periodMayOmitTheRepeatedMonthAndYear(String cell) {
-        assertThat(DateCells.period(cell, Order.UNKNOWN)).contains(period("2026-12-24", "2026-12-26"));
+        assertThat(DateCells.parsePeriod(cell, Order.UNKNOWN)).contains(period("2026-12-24", "2026-12-26"));
     }
 
     @ParameterizedTest
@@ -159,11 +159,11 @@ class DateCellsTest {
                 "24.12.2026 und 31.12.2026"
             })
     void invalidPeriodsAreRejected(String cell) {
-        assertThat(DateCells.period(cell, Order.UNKNOWN)).isEmpty();
+        assertThat(DateCells.parsePeriod(cell, Order.UNKNOWN)).isEmpty();
     }
 
     @Test
     void singleDateIsParsedAsAOneDayPeriod() {
-        assertThat(DateCells.period("24.12.2026", Order.UNKNOWN)).contains(period("2026-12-24", "2026-12-24"));
+        assertThat(DateCells.parsePeriod("24.12.2026", Order.UNKNOWN)).contains(period("2026-12-24", "2026-12-24"));
     }
 }

@@ -23,7 +23,7 @@ class LegacyEncodingsTest {
         return switch (file) {
             case SheetFile.Table table ->
                 table.lines().stream().map(line -> line.cell(NAME)).collect(Collectors.joining("/"));
-            case SheetFile.Unreadable unreadable -> unreadable.why();
+            case SheetFile.Unreadable unreadable -> unreadable.message();
         };
     }
 

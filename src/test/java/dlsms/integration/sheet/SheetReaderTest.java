@@ -35,7 +35,7 @@ class SheetReaderTest {
     }
 
     private static String why(byte[] file) {
-        return ((SheetFile.Unreadable) READER.read(file, Optional.empty())).why();
+        return ((SheetFile.Unreadable) READER.read(file, Optional.empty())).message();
     }
 
     private static byte[] bytes(String text) {
@@ -108,7 +108,7 @@ class SheetReaderTest {
     @Test
     void linesAboveTheHeaderAreSkippedAndRowNumbersMatchTheSpreadsheet() {
         var table = table(bytes("List of people, winter\n\nname,Room,MATRIKEL-NR\n\nAnn,5,1\n,,\nBen,6,2\n"));
-        assertThat(table.ignored()).containsExactly("Room");
+        assertThat(table.ignoredTitles()).containsExactly("Room");
         assertThat(table.lines()).extracting(SheetFile.Line::row).containsExactly(5, 7);
         assertThat(table.lines().getLast().cell(ID)).isEqualTo("2");
     }
@@ -139,19 +139,20 @@ class SheetReaderTest {
                 List.of("id", "name"), List.of("0012", "=HYPERLINK(\"x\")"), List.of("-1", "\"Ann\", the\n2nd"));
         var expected = List.of(
                 Map.of("id", "0012", "name", "=HYPERLINK(\"x\")"), Map.of("id", "-1", "name", "\"Ann\", the 2nd"));
-        assertThat(cells(SheetWriter.csv(rows))).isEqualTo(expected);
-        assertThat(cells(SheetWriter.xlsx("People", rows))).isEqualTo(expected);
-        assertThat(new String(SheetWriter.csv(rows), StandardCharsets.UTF_8)).contains("'=HYPERLINK", "'-1");
+        assertThat(cells(SheetWriter.writeCsv(rows))).isEqualTo(expected);
+        assertThat(cells(SheetWriter.writeXlsx("People", rows))).isEqualTo(expected);
+        assertThat(new String(SheetWriter.writeCsv(rows), StandardCharsets.UTF_8))
+                .contains("'=HYPERLINK", "'-1");
     }
 
     /** German Excel splits cells at semicolons, whichever separator the file uses. */
     @Test
     void formulaAfterASemicolonIsEscaped() {
         var rows = List.of(List.of("id", "name"), List.of("1", "Ann;=1+1"), List.of("2", "Ben; -x"));
-        String text = new String(SheetWriter.csv(rows), StandardCharsets.UTF_8);
+        String text = new String(SheetWriter.writeCsv(rows), StandardCharsets.UTF_8);
         assertThat(text.lines().flatMap(line -> Stream.of(line.split(";"))))
                 .noneMatch(cell -> cell.strip().matches("[=+@-].*"));
-        assertThat(cells(SheetWriter.csv(rows)))
+        assertThat(cells(SheetWriter.writeCsv(rows)))
                 .extracting(each -> each.get("name"))
                 .containsExactly("Ann;=1+1", "Ben; -x");
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SpreadsheetDamageTest {
 
     private static final Column ID = Column.of("id").asShown();
-    private static final Column DAY = Column.of("day").dates();
+    private static final Column DAY = Column.of("day").asDates();
     private static final Column SIZE = Column.of("size");
     private static final SheetReader READER = new SheetReader(List.of(ID, DAY, SIZE), ID);
 
@@ -116,7 +116,7 @@ class SpreadsheetDamageTest {
             sheet.value(1, 1, LocalDateTime.of(2026, 3, 11, 9, 0));
             sheet.style(1, 1).format("dd/mm/yyyy hh:mm").set();
         });
-        assertThat(((SheetFile.Unreadable) file).why())
+        assertThat(((SheetFile.Unreadable) file).message())
                 .contains("swapped day and month", "row 2 has '2026-03-11'", "row 3 has '11/16/2026'");
     }
 
@@ -203,7 +203,7 @@ class SpreadsheetDamageTest {
                 .lines()
                 .getFirst()
                 .cell(ID);
-        assertThat(OpenCells.read("12:00", closes)).isInstanceOf(OpenCells.Unclear.class);
+        assertThat(OpeningHoursCells.parse("12:00", closes)).isInstanceOf(OpeningHoursCells.Invalid.class);
     }
 
     @Test
@@ -214,7 +214,7 @@ class SpreadsheetDamageTest {
     @Test
     void openDocumentFileIsRefusedWithAdvice() {
         byte[] file = Workbooks.zip(Map.of("mimetype", "", "content.xml", "<x/>"));
-        assertThat(((SheetFile.Unreadable) READER.read(file, Optional.empty())).why())
+        assertThat(((SheetFile.Unreadable) READER.read(file, Optional.empty())).message())
                 .contains(".ods", "as .xlsx")
                 .doesNotContain("damaged");
     }

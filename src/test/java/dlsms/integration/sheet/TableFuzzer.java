@@ -19,7 +19,7 @@ public final class TableFuzzer {
 
     private static final Column ID = Column.of("id", "学号");
     private static final SheetReader READER =
-            new SheetReader(List.of(ID, Column.of("name").orElse("who")), ID);
+            new SheetReader(List.of(ID, Column.of("name").withFallbackTitles("who")), ID);
 
     private static final SortedMap<String, String> PARTS = Workbooks.parts("""
             <row r='3'><c r='A3' s='3'><v>1.2E1</v></c><c t='s'><v>0</v></c><c r='D3' s='1'><v>46380.5</v></c></row>
@@ -35,7 +35,7 @@ public final class TableFuzzer {
 
     static SheetFile read(byte[] input) {
         SheetFile read = READER.read(file(input), Optional.empty());
-        return read instanceof SheetFile.Table table ? table.without(line -> RemarkLines.isOne(line, ID)) : read;
+        return read instanceof SheetFile.Table table ? table.withoutRows(line -> RemarkLines.isRemark(line, ID)) : read;
     }
 
     private static byte[] file(byte[] input) {
@@ -53,7 +53,7 @@ public final class TableFuzzer {
                 (name, xml) -> seeds.add(((char) NAMES.indexOf(name) + "<?xml version='1.0' encoding='UTF-8'?>" + xml)
                         .getBytes(StandardCharsets.UTF_8)));
         seeds.add(Workbooks.zip(PARTS));
-        seeds.add(SheetWriter.xlsx("S", List.of(List.of("id"), List.of("1"))));
+        seeds.add(SheetWriter.writeXlsx("S", List.of(List.of("id"), List.of("1"))));
         for (String charset : List.of("UTF-8", "UTF-16", "windows-1252", "GB18030", "Big5")) {
             seeds.add("List\nid,name,note\n=\"01\",Jörg,\"a, b\"\n2,王小明,'=1\nTotal,2\n"
                     .getBytes(Charset.forName(charset)));

@@ -66,7 +66,7 @@ class TableLimitsTest {
     }
 
     private static void assertRefused(FileLimit limit, SheetFile file) {
-        assertThat(((SheetFile.Unreadable) file).why()).startsWith(limit.refusal());
+        assertThat(((SheetFile.Unreadable) file).message()).startsWith(limit.refusal());
     }
 
     @Test
@@ -140,7 +140,7 @@ class TableLimitsTest {
     @Test
     void inflatedBytesCountAgainstTheLimit() throws IOException {
         var budget = new ReadBudget();
-        budget.spend(FileLimit.UNPACKED_BYTES, FileLimit.UNPACKED_BYTES.max() - 999);
+        budget.consume(FileLimit.UNPACKED_BYTES, FileLimit.UNPACKED_BYTES.max() - 999);
         try (InputStream part = new ZipParts(Workbooks.zip(Map.of("a", " ".repeat(1_000))), budget).open("a")) {
             assertThatThrownBy(part::readAllBytes).hasMessage(FileLimit.UNPACKED_BYTES.refusal());
         }
@@ -184,9 +184,9 @@ class TableLimitsTest {
     void remarksAreRecognizedAfterUnknownColumnsAreNoLongerStored() {
         String people = numbered(3_000, "A#,Ann,1,2," + "x".repeat(1_000) + "\n");
         var table = (SheetFile.Table) csv("id,name,a,b,c\n" + people + ",,1,2,Total\n,,1,Total,Ann\n");
-        assertThat(table.lines().getFirst().others()).hasSize(3);
-        assertThat(table.lines().get(2_999).others()).isEmpty();
-        SheetFile.Table data = table.without(line -> RemarkLines.isOne(line, ID));
+        assertThat(table.lines().getFirst().unknownCells()).hasSize(3);
+        assertThat(table.lines().get(2_999).unknownCells()).isEmpty();
+        SheetFile.Table data = table.withoutRows(line -> RemarkLines.isRemark(line, ID));
         assertThat(data.format()).endsWith("without row 3002 'Total'");
         assertThat(data.lines().get(3_000).row()).isEqualTo(3_003);
     }
@@ -231,7 +231,7 @@ class TableLimitsTest {
         List<List<String>> rows = IntStream.range(0, count)
                 .mapToObj(i -> List.of("0" + i, "<王> & Zoë"))
                 .toList();
-        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(SheetWriter.xlsx("S", rows)))) {
+        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(SheetWriter.writeXlsx("S", rows)))) {
             assertThat(workbook.getFirstSheet().read().stream()
                             .map(row -> List.of(row.getCellText(0), row.getCellText(1)))
                             .toList())

@@ -26,31 +26,32 @@ class TimeCellsTest {
         "1, 24:00"
     })
     void timeOfDayIsParsedInManyFormats(String cell, String time) {
-        assertThat(TimeCells.minutes(cell)).hasValue(ClockTime.minutes(time).orElseThrow());
+        assertThat(TimeCells.parseMinutes(cell))
+                .hasValue(ClockTime.parseMinutes(time).orElseThrow());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"25:00", "8:75", "noon", "13 pm", ""})
     void invalidTimesOfDayAreRejected(String cell) {
-        assertThat(TimeCells.minutes(cell)).isEmpty();
+        assertThat(TimeCells.parseMinutes(cell)).isEmpty();
     }
 
     @Test
     void weekdaysAreParsedSinglyAndAsListsOrRanges() {
-        assertThat(TimeCells.weekdays("Monday")).containsExactly(DayOfWeek.MONDAY);
-        assertThat(TimeCells.weekdays("Mo.")).containsExactly(DayOfWeek.MONDAY);
-        assertThat(TimeCells.weekdays("星期一")).containsExactly(DayOfWeek.MONDAY);
-        assertThat(TimeCells.weekdays("周一至周三"))
+        assertThat(TimeCells.parseWeekdays("Monday")).containsExactly(DayOfWeek.MONDAY);
+        assertThat(TimeCells.parseWeekdays("Mo.")).containsExactly(DayOfWeek.MONDAY);
+        assertThat(TimeCells.parseWeekdays("星期一")).containsExactly(DayOfWeek.MONDAY);
+        assertThat(TimeCells.parseWeekdays("周一至周三"))
                 .isEqualTo(List.of(DayOfWeek.MONDAY, DayOfWeek.TUESDAY, DayOfWeek.WEDNESDAY));
-        assertThat(TimeCells.weekdays("Tue, Thurs")).containsExactly(DayOfWeek.TUESDAY, DayOfWeek.THURSDAY);
-        assertThat(TimeCells.weekdays("Mo-Di, So"))
+        assertThat(TimeCells.parseWeekdays("Tue, Thurs")).containsExactly(DayOfWeek.TUESDAY, DayOfWeek.THURSDAY);
+        assertThat(TimeCells.parseWeekdays("Mo-Di, So"))
                 .containsExactly(DayOfWeek.MONDAY, DayOfWeek.TUESDAY, DayOfWeek.SUNDAY);
-        assertThat(TimeCells.weekdays("täglich")).hasSize(7);
-        assertThat(TimeCells.weekdays("Mo-Fr und Feiertage")).isEmpty();
-        assertThat(TimeCells.weekdays("Mo–Mi"))
+        assertThat(TimeCells.parseWeekdays("täglich")).hasSize(7);
+        assertThat(TimeCells.parseWeekdays("Mo-Fr und Feiertage")).isEmpty();
+        assertThat(TimeCells.parseWeekdays("Mo–Mi"))
                 .isEqualTo(List.of(DayOfWeek.MONDAY, DayOfWeek.TUESDAY, DayOfWeek.WEDNESDAY));
-        assertThat(TimeCells.weekdays("Sat - Sun")).containsExactly(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY);
-        assertThat(TimeCells.weekdays("Montag bis gestern")).isEmpty();
+        assertThat(TimeCells.parseWeekdays("Sat - Sun")).containsExactly(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY);
+        assertThat(TimeCells.parseWeekdays("Montag bis gestern")).isEmpty();
     }
 
     @ParameterizedTest
@@ -64,14 +65,14 @@ class TimeCellsTest {
                 "46380.354166667"
             })
     void dateWithATimeIsParsed(String cell) {
-        assertThat(TimeCells.dateTime(cell, false)).contains(LocalDateTime.of(2026, 12, 24, 8, 30));
+        assertThat(TimeCells.parseDateTime(cell, false)).contains(LocalDateTime.of(2026, 12, 24, 8, 30));
     }
 
     @Test
     void dateWithoutATimeCoversTheWholeDay() {
-        assertThat(TimeCells.dateTime("24.12.2026", false)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
-        assertThat(TimeCells.dateTime("24.12.2026", true)).contains(LocalDateTime.of(2026, 12, 25, 0, 0));
-        assertThat(TimeCells.dateTime("tomorrow 8:30", false)).isEmpty();
-        assertThat(TimeCells.dateTime("24.12.2026 noon", false)).isEmpty();
+        assertThat(TimeCells.parseDateTime("24.12.2026", false)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
+        assertThat(TimeCells.parseDateTime("24.12.2026", true)).contains(LocalDateTime.of(2026, 12, 25, 0, 0));
+        assertThat(TimeCells.parseDateTime("tomorrow 8:30", false)).isEmpty();
+        assertThat(TimeCells.parseDateTime("24.12.2026 noon", false)).isEmpty();
     }
 }

@@ -56,7 +56,7 @@ class GateTest {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
             arrived.incrementAndGet();
-            gate.arrive(Permits.Kind.CALL, Optional.empty());
+            gate.admit(Permits.Kind.CALL, Optional.empty());
             return new ServerStreamTracer() {
                 @Override
                 public void streamClosed(Status status) {
@@ -71,7 +71,7 @@ class GateTest {
         netty.setLevel(Level.OFF);
         server = io.serve(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
-                        gate::watch)
+                        gate::install)
                 .directExecutor()
                 .addStreamTracerFactory(new Tracers())
                 .addService(new HealthStatusManager().getHealthService())
@@ -150,7 +150,7 @@ class GateTest {
                     open.getLast().getOutputStream().write('P');
                 }
             }
-            await().until(() -> gate.permits().refused(Limit.CONNECTIONS_PER_ADDRESS) == more);
+            await().until(() -> gate.permits().refusals(Limit.CONNECTIONS_PER_ADDRESS) == more);
             assertThat(gate.permits().connections()).isEqualTo(Limit.CONNECTIONS_PER_ADDRESS.max());
             assertThat(open.getLast().getInputStream().read()).as("closed").isEqualTo(-1);
             var other = connect("127.0.0.1");

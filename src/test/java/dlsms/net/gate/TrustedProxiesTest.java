@@ -30,8 +30,9 @@ class TrustedProxiesTest {
         assertThat(caller("10.0.0.2", "10.0.0.2", "203.0.113.7")).isEqualTo(address("203.0.113.7"));
         assertThat(caller("10.0.0.2", "10.0.0.3", "203.0.113.7")).isEqualTo(address("10.0.0.3"));
         assertThat(caller("none", "127.0.0.1", "203.0.113.7")).isEqualTo(address("127.0.0.1"));
-        assertThat(caller(TrustedProxies.USUAL, "172.31.0.9", "203.0.113.7")).isEqualTo(address("203.0.113.7"));
-        assertThat(caller(TrustedProxies.USUAL, "198.51.100.1", "203.0.113.7")).isEqualTo(address("198.51.100.1"));
+        assertThat(caller(TrustedProxies.DEFAULT, "172.31.0.9", "203.0.113.7")).isEqualTo(address("203.0.113.7"));
+        assertThat(caller(TrustedProxies.DEFAULT, "198.51.100.1", "203.0.113.7"))
+                .isEqualTo(address("198.51.100.1"));
     }
 
     @Test
@@ -77,10 +78,11 @@ class TrustedProxiesTest {
     @Test
     void cidrPrefixBoundsTheTrustedNetwork() {
         var proxies = TrustedProxies.parse("192.0.2.0/25, 2001:db8::/33");
-        assertThat(List.of("192.0.2.127", "2001:db8:7fff::1")).allMatch(in -> proxies.has(InetAddress.ofLiteral(in)));
+        assertThat(List.of("192.0.2.127", "2001:db8:7fff::1"))
+                .allMatch(in -> proxies.contains(InetAddress.ofLiteral(in)));
         assertThat(List.of("192.0.2.128", "2001:db8:8000::1", "192.0.1.1"))
-                .noneMatch(out -> proxies.has(InetAddress.ofLiteral(out)));
-        assertThat(TrustedProxies.parse("0.0.0.0/0").has(InetAddress.ofLiteral("203.0.113.7")))
+                .noneMatch(out -> proxies.contains(InetAddress.ofLiteral(out)));
+        assertThat(TrustedProxies.parse("0.0.0.0/0").contains(InetAddress.ofLiteral("203.0.113.7")))
                 .isTrue();
     }
 

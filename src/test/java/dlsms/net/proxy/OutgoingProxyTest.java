@@ -3,8 +3,8 @@ package dlsms.net.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.server.NodeOption;
-import dlsms.server.ServerConfig;
+import dlsms.server.config.NodeOption;
+import dlsms.server.config.ServerConfig;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.Map;
@@ -17,7 +17,7 @@ class OutgoingProxyTest {
     private static OutgoingProxy read(String url, String direct) {
         return ServerConfig.read(
                         Map.of(NodeOption.ID, "n1"), Map.of("DLSMS_OUTGOING_PROXY", url, "DLSMS_NO_PROXY", direct))
-                .outside()
+                .external()
                 .outgoingProxy()
                 .orElseThrow();
     }

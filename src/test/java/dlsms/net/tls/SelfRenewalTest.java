@@ -29,9 +29,10 @@ class SelfRenewalTest {
 
     @BeforeEach
     void issue() throws IOException {
-        node = Authority.in(folder, START).issue("n1", List.of("seats.example.org", "10.0.0.1"), START);
+        node = CertificateAuthority.openOrCreate(folder, START)
+                .issue("n1", List.of("seats.example.org", "10.0.0.1"), START);
         Files.copy(folder.resolve("ca.key"), node.resolve("ca.key"));
-        first = new TlsFolder(node).now();
+        first = new TlsFolder(node).current();
         renewal = new SelfRenewal(node);
     }
 
@@ -39,10 +40,10 @@ class SelfRenewalTest {
     void certificateAndAuthorityStayValidForDecades() throws Exception {
         for (int days = 0; days < 25 * 365; days += 50) {
             TlsFolder.Material keys = onDay(days);
-            assertThat(keys.end()).isAfter(day(days + 89));
-            assertThat(keys.authorityEnd().orElseThrow()).isAfter(keys.end());
+            assertThat(keys.expiry()).isAfter(day(days + 89));
+            assertThat(keys.authorityExpiry().orElseThrow()).isAfter(keys.expiry());
         }
-        X509Certificate last = new TlsFolder(node).now().node().chain().getFirst();
+        X509Certificate last = new TlsFolder(node).current().node().chain().getFirst();
         last.verify(first.authorities().getFirst().getPublicKey());
         assertThat(last.getSubjectAlternativeNames())
                 .containsExactlyElementsOf(first.node().chain().getFirst().getSubjectAlternativeNames());
@@ -51,7 +52,7 @@ class SelfRenewalTest {
     @Test
     void nothingChangesUntilTheLastMonths() {
         assertThat(onDay(300)).isEqualTo(first);
-        assertThat(onDay(310).end()).isEqualTo(day(310 + 397));
+        assertThat(onDay(310).expiry()).isEqualTo(day(310 + 397));
     }
 
     @Test
@@ -64,7 +65,7 @@ class SelfRenewalTest {
 
     @Test
     void theKeyOfAnotherAuthorityRenewsNothing() throws IOException {
-        Authority.in(folder.resolve("other"), START);
+        CertificateAuthority.openOrCreate(folder.resolve("other"), START);
         Files.copy(folder.resolve("other/ca.key"), node.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
         assertThat(onDay(390)).isEqualTo(first);
         assertThat(renewal.obstacle().orElseThrow()).contains("ca.key is not the key of");
@@ -76,13 +77,13 @@ class SelfRenewalTest {
 
     @Test
     void issuingExtendsAnAuthorityThatWouldExpireFirst() throws IOException {
-        Authority.in(folder, day(3_500)).issue("n1", List.of("10.0.0.1"), day(3_500));
-        assertThat(new TlsFolder(node).now().authorityEnd()).contains(day(2 * 3_650));
+        CertificateAuthority.openOrCreate(folder, day(3_500)).issue("n1", List.of("10.0.0.1"), day(3_500));
+        assertThat(new TlsFolder(node).current().authorityExpiry()).contains(day(2 * 3_650));
     }
 
     private TlsFolder.Material onDay(int days) {
         renewal.renewIfDue(day(days));
-        return new TlsFolder(node).now();
+        return new TlsFolder(node).current();
     }
 
     private static Instant day(int days) {

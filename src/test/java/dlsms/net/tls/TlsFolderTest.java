@@ -53,16 +53,17 @@ class TlsFolderTest {
     @BeforeEach
     void make(@TempDir Path folder) throws IOException {
         own = folder;
-        node = Authority.in(own, NOW).issue("n1", List.of("10.0.0.1", "Seats.example.org", "fd00::1"), NOW);
+        node = CertificateAuthority.openOrCreate(own, NOW)
+                .issue("n1", List.of("10.0.0.1", "Seats.example.org", "fd00::1"), NOW);
     }
 
     @Test
     void nodeCertificateNamesTheNodeAndItsHosts() throws IOException {
-        var material = new TlsFolder(node).now();
+        var material = new TlsFolder(node).current();
         var certificate = material.node().chain().getFirst();
         assertThat(CertificateNames.node(certificate)).contains("n1");
         assertThat(CertificateNames.hosts(certificate))
-                .containsExactlyInAnyOrder("10.0.0.1", "seats.example.org", CertificateNames.same("fd00::1"));
+                .containsExactlyInAnyOrder("10.0.0.1", "seats.example.org", CertificateNames.normalize("fd00::1"));
         assertThat(material.callers()).isEqualTo(material.node());
         assertThat(Files.getPosixFilePermissions(node.resolve("node.key")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -73,31 +74,31 @@ class TlsFolderTest {
     @Test
     void renewedKeysAreReloadedWithTheSameAuthority() throws IOException {
         var folder = new TlsFolder(node);
-        var before = folder.now();
+        var before = folder.current();
         folder.reloadIfChanged(NOW);
-        assertThat(folder.now()).isSameAs(before);
+        assertThat(folder.current()).isSameAs(before);
 
-        Authority.in(own, NOW).issue("n1", List.of("10.0.0.1"), NOW.plus(Duration.ofDays(300)));
+        CertificateAuthority.openOrCreate(own, NOW).issue("n1", List.of("10.0.0.1"), NOW.plus(Duration.ofDays(300)));
         folder.reloadIfChanged(NOW);
-        assertThat(folder.now().authorities()).isEqualTo(before.authorities());
-        assertThat(folder.now().end()).isAfter(before.end());
+        assertThat(folder.current().authorities()).isEqualTo(before.authorities());
+        assertThat(folder.current().expiry()).isAfter(before.expiry());
     }
 
     @Test
     void invalidKeyFilesDoNotReplaceTheLoadedKeys() throws IOException {
         var folder = new TlsFolder(node);
-        var before = folder.now();
+        var before = folder.current();
         Files.writeString(node.resolve("node.crt"), "half a fi");
         folder.reloadIfChanged(NOW);
-        assertThat(folder.now()).isSameAs(before);
-        Authority.in(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
+        assertThat(folder.current()).isSameAs(before);
+        CertificateAuthority.openOrCreate(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
         folder.reloadIfChanged(NOW);
-        assertThat(folder.now()).isNotEqualTo(before);
+        assertThat(folder.current()).isNotEqualTo(before);
     }
 
     @Test
     void publicPortCanUseASeparateCertificate() throws IOException {
-        Path other = Authority.in(own, NOW).issue("web", List.of("seats.example.org"), NOW);
+        Path other = CertificateAuthority.openOrCreate(own, NOW).issue("web", List.of("seats.example.org"), NOW);
         Files.copy(other.resolve("node.crt"), node.resolve("public.crt"));
         refused("there is no file", "public.key");
         Files.copy(node.resolve("node.key"), node.resolve("public.key"));
@@ -105,7 +106,7 @@ class TlsFolderTest {
         Files.delete(node.resolve("public.key"));
         Files.copy(other.resolve("node.key"), node.resolve("public.key"));
         assertThat(CertificateNames.node(
-                        new TlsFolder(node).now().callers().chain().getFirst()))
+                        new TlsFolder(node).current().callers().chain().getFirst()))
                 .contains("web");
     }
 
@@ -114,18 +115,19 @@ class TlsFolderTest {
     void serverOnlyCertificateIsRefusedForAClusterNode() throws Exception {
         writeForServersOnly("node", NOW.plus(Duration.ofDays(90)));
         refused("node.crt is a certificate for servers only", "dlsms certs", "public.crt");
-        assertThat(new TlsFolder(node, false).now().node().isForClients()).isFalse();
+        assertThat(new TlsFolder(node, false).current().node().allowsClientAuth())
+                .isFalse();
 
-        Authority.in(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
+        CertificateAuthority.openOrCreate(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
         writeForServersOnly("public", NOW.plus(Duration.ofDays(90)));
-        assertThat(new TlsFolder(node).now().callers().isForClients()).isFalse();
+        assertThat(new TlsFolder(node).current().callers().allowsClientAuth()).isFalse();
     }
 
     @Test
     void nginxCertificateExpiryIsMonitored() throws Exception {
         var front = new FrontCertificate(node.resolve("front.crt"));
         front.reloadIfChanged(NOW);
-        assertThat(front.end()).isEmpty();
+        assertThat(front.expiry()).isEmpty();
         Instant end = NOW.plus(Duration.ofDays(10)).truncatedTo(ChronoUnit.SECONDS);
         writeForServersOnly("front", end);
         var log = new ListAppender<ILoggingEvent>();
@@ -135,14 +137,14 @@ class TlsFolderTest {
         try {
             front.reloadIfChanged(NOW);
             front.reloadIfChanged(NOW);
-            assertThat(front.end()).contains(end);
+            assertThat(front.expiry()).contains(end);
             assertThat(log.list)
                     .singleElement()
                     .asString()
                     .contains("event=certificate-ends", "file=front.crt", "at=" + end);
             Files.writeString(node.resolve("front.crt"), "half a fi");
             front.reloadIfChanged(NOW);
-            assertThat(front.end()).isEmpty();
+            assertThat(front.expiry()).isEmpty();
             assertThat(log.list.getLast()).asString().contains("event=front-certificate-unreadable", "front.crt");
         } finally {
             logger.detachAppender(log);
@@ -183,7 +185,7 @@ class TlsFolderTest {
         assertThat(file).content().startsWith("-----BEGIN RSA PRIVATE KEY-----");
         assertThat(Pem.key(file)).isEqualTo(rsa);
 
-        var curve = (ECPrivateKey) new TlsFolder(node).now().node().key();
+        var curve = (ECPrivateKey) new TlsFolder(node).current().node().key();
         var named = new org.bouncycastle.asn1.sec.ECPrivateKey(256, curve.getS(), SECObjectIdentifiers.secp256r1);
         Files.writeString(
                 file,
@@ -197,16 +199,16 @@ class TlsFolderTest {
     void pemFilesAreReadDespiteEncodingAndExtraText() throws IOException {
         Path file = node.resolve("node.crt");
         String text = Files.readString(file);
-        var certificates = Pem.certificates(file);
+        var certificates = Pem.readCertificates(file);
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
             Files.writeString(
                     file,
                     (charset == StandardCharsets.UTF_8 ? "\uFEFF" : "") + "subject=n1\r\n" + text.replace("\n", "\r\n"),
                     charset);
-            assertThat(Pem.certificates(file)).isEqualTo(certificates);
+            assertThat(Pem.readCertificates(file)).isEqualTo(certificates);
         }
         Files.writeString(file, Files.readString(node.resolve("node.key")) + text + text);
-        assertThat(Pem.certificates(file)).hasSize(2);
+        assertThat(Pem.readCertificates(file)).hasSize(2);
     }
 
     @Test

@@ -31,8 +31,8 @@ class BadInputTest {
     private static final int SEAT = 3;
     private static final int[] UNKNOWN_IDS = {0, -1, 999_999, Integer.MAX_VALUE, Integer.MIN_VALUE};
 
-    private static Loopback loopback;
-    private static Moments moments;
+    private static GrpcTestNode loopback;
+    private static RelativeTimes moments;
     private static Caller alice;
     private static Caller staff;
 
@@ -40,9 +40,9 @@ class BadInputTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
-        moments = Moments.now(loopback.one.clock);
-        alice = loopback.student(Loopback.ALICE);
+        loopback = GrpcTestNode.withSampleData(folder);
+        moments = RelativeTimes.now(loopback.testNode.clock);
+        alice = loopback.student(GrpcTestNode.ALICE);
         staff = loopback.staff();
         alice.reservations().createReservation(request(moments.inHours(1), moments.inHours(2)));
     }
@@ -217,13 +217,13 @@ class BadInputTest {
     void emptyRequestsAreRefused() {
         assertThat(codeOf(() -> alice.reservations()
                         .createReservation(CreateReservationRequest.newBuilder()
-                                .setUserId(Loopback.ALICE)
+                                .setUserId(GrpcTestNode.ALICE)
                                 .build())))
                 .isEqualTo(Code.INVALID_ARGUMENT);
         assertThat(refused(RegisterRequest.getDefaultInstance()).code()).isEqualTo(Code.INVALID_ARGUMENT);
         assertThat(codeOf(() -> alice.waitlist()
                         .addToWaitlist(AddToWaitlistRequest.newBuilder()
-                                .setUserId(Loopback.ALICE)
+                                .setUserId(GrpcTestNode.ALICE)
                                 .build())))
                 .isEqualTo(Code.INVALID_ARGUMENT);
     }
@@ -259,7 +259,7 @@ class BadInputTest {
 
     private static CreateReservationRequest request(String start, String end) {
         return CreateReservationRequest.newBuilder()
-                .setUserId(Loopback.ALICE)
+                .setUserId(GrpcTestNode.ALICE)
                 .setSeatId(SEAT)
                 .setStartTime(start)
                 .setEndTime(end)
@@ -275,7 +275,7 @@ class BadInputTest {
     }
 
     private static RefusedCall refused(RegisterRequest request) {
-        return RefusedCall.of(() -> loopback.nobody().auth().register(request));
+        return RefusedCall.of(() -> loopback.anonymous().auth().register(request));
     }
 
     private static GetStatusResponse status() {

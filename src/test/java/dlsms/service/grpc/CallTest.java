@@ -36,13 +36,13 @@ class CallTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private static Loopback loopback;
-    private static Moments moments;
+    private static GrpcTestNode loopback;
+    private static RelativeTimes moments;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
-        moments = Moments.now(loopback.one.clock);
+        loopback = GrpcTestNode.withSampleData(folder);
+        moments = RelativeTimes.now(loopback.testNode.clock);
     }
 
     @AfterAll
@@ -52,32 +52,32 @@ class CallTest {
 
     @Test
     void everyResponseHasALogIndexTrailer() {
-        Caller alice = loopback.student(Loopback.ALICE);
+        Caller alice = loopback.student(GrpcTestNode.ALICE);
         reserve(alice, 31, "");
-        long written = alice.index();
+        long written = alice.logIndex();
         alice.seats().getBranches(BRANCHES);
 
         assertThat(written).isPositive();
-        assertThat(alice.index()).isGreaterThanOrEqualTo(written);
+        assertThat(alice.logIndex()).isGreaterThanOrEqualTo(written);
         RefusedCall.of(() ->
                 alice.seats().getSeat(GetSeatRequest.newBuilder().setSeatId(999).build()));
-        assertThat(alice.index()).isGreaterThanOrEqualTo(written);
+        assertThat(alice.logIndex()).isGreaterThanOrEqualTo(written);
         RefusedCall.of(() -> alice.reservations()
                 .cancelReservation(CancelReservationRequest.newBuilder()
                         .setReservationId(999)
                         .build()));
-        assertThat(alice.index()).isGreaterThan(written);
+        assertThat(alice.logIndex()).isGreaterThan(written);
 
-        Caller nobody = loopback.nobody();
+        Caller nobody = loopback.anonymous();
         RefusedCall.of(() -> nobody.seats().getBranches(BRANCHES));
-        assertThat(nobody.index()).isGreaterThan(written);
+        assertThat(nobody.logIndex()).isGreaterThan(written);
         nobody.auth().verify(VerifyRequest.getDefaultInstance());
-        assertThat(nobody.index()).isGreaterThan(written);
+        assertThat(nobody.logIndex()).isGreaterThan(written);
     }
 
     @Test
     void requestIdCanBeSentAsMetadata() {
-        Caller alice = loopback.student(Loopback.ALICE).with("x-request-id", "from-metadata");
+        Caller alice = loopback.student(GrpcTestNode.ALICE).with("x-request-id", "from-metadata");
 
         CreateReservationResponse first = reserve(alice, 32, "");
         assertThat(reserve(alice, 32, "")).isEqualTo(first);
@@ -89,22 +89,22 @@ class CallTest {
 
     @Test
     void readsHonourTheRequestedConsistency() {
-        Caller alice = loopback.student(Loopback.ALICE);
+        Caller alice = loopback.student(GrpcTestNode.ALICE);
         reserve(alice, 34, "");
         Caller stale = alice.with("x-dlsms-consistency", "stale");
-        Caller seen = stale.with("x-dlsms-min-index", Long.toString(alice.index()));
+        Caller seen = stale.with("x-dlsms-min-index", Long.toString(alice.logIndex()));
         Caller exact = alice.with("x-dlsms-consistency", "linearizable");
 
         assertThat(stale.seats().getBranches(BRANCHES)).isEqualTo(exact.seats().getBranches(BRANCHES));
         assertThat(seen.seats().getBranches(BRANCHES)).isNotNull();
-        assertThat(seen.index()).isGreaterThanOrEqualTo(alice.index());
+        assertThat(seen.logIndex()).isGreaterThanOrEqualTo(alice.logIndex());
         Caller future = stale.with("x-dlsms-min-index", "1000000000").with("grpc-timeout", "6S");
         awaitUnavailable("NOT_CONFIRMED", () -> future.seats().getBranches(BRANCHES));
     }
 
     @Test
     void invalidMetadataIsRefused() {
-        Caller alice = loopback.student(Loopback.ALICE);
+        Caller alice = loopback.student(GrpcTestNode.ALICE);
         for (Caller odd : List.of(
                 alice.with("x-dlsms-consistency", "quick"),
                 alice.with("x-dlsms-min-index", "-1"),
@@ -122,8 +122,8 @@ class CallTest {
 
     @Test
     void callFailsBeforeItsDeadlineIfThereIsNoLeader(@TempDir Path folder) {
-        try (var alone = Loopback.withoutQuorum(folder)) {
-            Caller caller = alone.nobody();
+        try (var alone = GrpcTestNode.withoutQuorum(folder)) {
+            Caller caller = alone.anonymous();
             var write =
                     CompletableFuture.runAsync(() -> awaitUnavailable("NO_LEADER", () -> reserve(caller, 1, TIMEOUT)));
             awaitUnavailable(
@@ -158,7 +158,7 @@ class CallTest {
     void reflectionNeedsNoTokenAndListsTheServices() throws Exception {
         var answer = new CompletableFuture<ServerReflectionResponse>();
         StreamObserver<ServerReflectionRequest> requests =
-                ServerReflectionGrpc.newStub(loopback.nobody().channel()).serverReflectionInfo(new First<>(answer));
+                ServerReflectionGrpc.newStub(loopback.anonymous().channel()).serverReflectionInfo(new First<>(answer));
         requests.onNext(ServerReflectionRequest.newBuilder().setListServices("").build());
         List<ServiceResponse> services =
                 answer.get(1, TimeUnit.MINUTES).getListServicesResponse().getServiceList();
@@ -177,7 +177,7 @@ class CallTest {
 
     @Test
     void cancelledCallsDoNotAffectLaterCalls() {
-        Caller alice = loopback.student(Loopback.ALICE);
+        Caller alice = loopback.student(GrpcTestNode.ALICE);
         for (int call = 0; call < 50; call++) {
             var future = SeatServiceGrpc.newFutureStub(alice.channel()).getBranches(BRANCHES);
             future.cancel(true);
@@ -204,8 +204,8 @@ class CallTest {
         }
     }
 
-    private static ServingStatus health(Loopback of, String service) {
-        return HealthGrpc.newBlockingStub(of.nobody().channel())
+    private static ServingStatus health(GrpcTestNode of, String service) {
+        return HealthGrpc.newBlockingStub(of.anonymous().channel())
                 .check(HealthCheckRequest.newBuilder().setService(service).build())
                 .getStatus();
     }
@@ -223,7 +223,7 @@ class CallTest {
 
     private static CreateReservationRequest.Builder request(int seat) {
         return CreateReservationRequest.newBuilder()
-                .setUserId(Loopback.ALICE)
+                .setUserId(GrpcTestNode.ALICE)
                 .setSeatId(seat)
                 .setStartTime(moments.inHours(3))
                 .setEndTime(moments.inHours(4));

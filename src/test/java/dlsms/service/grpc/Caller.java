@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Caller {
 
     private final Channel channel;
-    private final Metadata shown;
+    private final Metadata requestHeaders;
     private final AtomicReference<Metadata> headers = new AtomicReference<>();
     private final AtomicReference<Metadata> trailers = new AtomicReference<>();
-    private final Channel calling;
+    private final Channel interceptedChannel;
 
     public Caller(Channel channel) {
         this(channel, new Metadata());
@@ -27,8 +27,8 @@ public final class Caller {
 
     private Caller(Channel channel, Metadata shown) {
         this.channel = channel;
-        this.shown = shown;
-        this.calling = ClientInterceptors.intercept(
+        this.requestHeaders = shown;
+        this.interceptedChannel = ClientInterceptors.intercept(
                 channel,
                 MetadataUtils.newCaptureMetadataInterceptor(headers, trailers),
                 MetadataUtils.newAttachHeadersInterceptor(shown));
@@ -36,7 +36,7 @@ public final class Caller {
 
     public Caller with(String name, String value) {
         var more = new Metadata();
-        more.merge(shown);
+        more.merge(requestHeaders);
         more.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
         return new Caller(channel, more);
     }
@@ -45,12 +45,12 @@ public final class Caller {
         return with("authorization", "Bearer " + token);
     }
 
-    public Caller on(Channel other) {
-        return new Caller(other, shown);
+    public Caller withChannel(Channel other) {
+        return new Caller(other, requestHeaders);
     }
 
     /** Returns the log index from the last response's trailer, or -1 if it has none. */
-    public long index() {
+    public long logIndex() {
         String text = trailers.get().get(Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER));
         return text == null ? -1 : Long.parseLong(text);
     }
@@ -61,30 +61,30 @@ public final class Caller {
     }
 
     public Channel channel() {
-        return calling;
+        return interceptedChannel;
     }
 
     public AuthServiceGrpc.AuthServiceBlockingStub auth() {
-        return AuthServiceGrpc.newBlockingStub(calling);
+        return AuthServiceGrpc.newBlockingStub(interceptedChannel);
     }
 
     public SeatServiceGrpc.SeatServiceBlockingStub seats() {
-        return SeatServiceGrpc.newBlockingStub(calling);
+        return SeatServiceGrpc.newBlockingStub(interceptedChannel);
     }
 
     public ReservationServiceGrpc.ReservationServiceBlockingStub reservations() {
-        return ReservationServiceGrpc.newBlockingStub(calling);
+        return ReservationServiceGrpc.newBlockingStub(interceptedChannel);
     }
 
     public NotifyServiceGrpc.NotifyServiceBlockingStub waitlist() {
-        return NotifyServiceGrpc.newBlockingStub(calling);
+        return NotifyServiceGrpc.newBlockingStub(interceptedChannel);
     }
 
     public OperationServiceGrpc.OperationServiceBlockingStub operations() {
-        return OperationServiceGrpc.newBlockingStub(calling);
+        return OperationServiceGrpc.newBlockingStub(interceptedChannel);
     }
 
     public OperatorServiceGrpc.OperatorServiceBlockingStub operator() {
-        return OperatorServiceGrpc.newBlockingStub(calling);
+        return OperatorServiceGrpc.newBlockingStub(interceptedChannel);
     }
 }

@@ -16,7 +16,7 @@ class CompressedListsTest {
 
     @Test
     void longListsAreCompressedIfTheClientSupportsIt(@TempDir Path folder) {
-        try (Loopback loopback = Loopback.withSampleData(folder)) {
+        try (GrpcTestNode loopback = GrpcTestNode.withSampleData(folder)) {
             Caller staff = loopback.staff();
             assertThat(seats(staff).getCount()).isLessThan(200);
             assertThat(staff.encoding()).isNotEqualTo(Gzip.NAME);
@@ -36,7 +36,7 @@ class CompressedListsTest {
                     .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
                     .build();
             try {
-                Caller old = staff.on(plain);
+                Caller old = staff.withChannel(plain);
                 assertThat(seats(old)).isEqualTo(list);
                 assertThat(old.encoding()).isNotEqualTo(Gzip.NAME);
             } finally {

@@ -40,11 +40,11 @@ class FullPortTest {
 
     private final Queue<Status> ends = new ConcurrentLinkedQueue<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
-    private Loopback loopback;
+    private GrpcTestNode loopback;
 
     @BeforeEach
     void start() {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterEach
@@ -62,7 +62,7 @@ class FullPortTest {
     /** Opens calls from the given address that never complete. */
     private void hold(String address, int calls) {
         for (int done = 0; done < calls; done += GrpcLimits.CALLS_PER_CONNECTION_MAX) {
-            Caller caller = loopback.staff().with("grpc-timeout", "60S").on(connectFrom(address));
+            Caller caller = loopback.staff().with("grpc-timeout", "60S").withChannel(connectFrom(address));
             for (int i = 0; i < Math.min(calls - done, GrpcLimits.CALLS_PER_CONNECTION_MAX); i++) {
                 begin(caller, OperationServiceGrpc.getSubmitOperationMethod(), OperationRequest.getDefaultInstance());
             }
@@ -97,7 +97,7 @@ class FullPortTest {
     @Test
     void healthReportsNotServingWhileThePortIsFull() {
         var told = new ConcurrentLinkedQueue<ServingStatus>();
-        HealthGrpc.newStub(loopback.nobody().channel())
+        HealthGrpc.newStub(loopback.anonymous().channel())
                 .watch(HealthCheckRequest.getDefaultInstance(), new Statuses(told));
         await().until(() -> told.contains(ServingStatus.SERVING));
 
@@ -108,29 +108,29 @@ class FullPortTest {
             assertThat(status.getDescription()).contains("callsPerAddressMax");
         });
         assertThat(branches()).as("others are served").isEqualTo(3);
-        assertThat(loopback.api.takesCalls()).isTrue();
+        assertThat(loopback.api.acceptsCalls()).isTrue();
 
         hold("127.0.0.3", Limit.CALLS.max() - Limit.CALLS_PER_ADDRESS.max());
-        await().until(() -> !loopback.api.takesCalls());
+        await().until(() -> !loopback.api.acceptsCalls());
         await().until(() -> told.contains(ServingStatus.NOT_SERVING));
 
         told.clear();
         channels.forEach(ManagedChannel::shutdownNow);
         await().until(() -> told.contains(ServingStatus.SERVING));
-        assertThat(loopback.api.takesCalls()).isTrue();
+        assertThat(loopback.api.acceptsCalls()).isTrue();
         assertThat(branches()).isEqualTo(3);
     }
 
     @Test
     void unfinishedRequestsAreAbortedBeforeTheyExhaustMemory() {
-        var stranger = loopback.nobody().with("grpc-timeout", "60S").on(connectFrom("127.0.0.2"));
+        var stranger = loopback.anonymous().with("grpc-timeout", "60S").withChannel(connectFrom("127.0.0.2"));
         var large = LoginRequest.newBuilder().setStudentId("x".repeat(7 << 20)).build();
         for (int i = 0; i < 12; i++) {
             begin(stranger, AuthServiceGrpc.getLoginMethod(), large);
         }
         await().atMost(Duration.ofSeconds(60)).until(() -> ends.size() >= 8);
         assertThat(ends).allSatisfy(status -> assertThat(status.getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED));
-        assertThat(loopback.api.gate().permits().refused(Limit.BYTES_PER_ADDRESS))
+        assertThat(loopback.api.gate().permits().refusals(Limit.BYTES_PER_ADDRESS))
                 .isPositive();
         assertThat(loopback.api.bytesHeld()).isLessThan(Limit.BYTES_PER_ADDRESS.max() + (8 << 20));
         assertThat(branches()).as("others are served").isEqualTo(3);

@@ -46,9 +46,9 @@ class OverloadTest {
     @TempDir
     private Path folder;
 
-    private final SlowLog.Pace pace = new SlowLog.Pace();
+    private final SlowLog.WriteDelay pace = new SlowLog.WriteDelay();
     private final ConcurrentLinkedQueue<CallResult> results = new ConcurrentLinkedQueue<>();
-    private Loopback loopback;
+    private GrpcTestNode loopback;
     private Caller staff;
     private volatile int mostWaiting;
 
@@ -62,14 +62,14 @@ class OverloadTest {
 
     @BeforeEach
     void start() {
-        loopback = Loopback.onSlowDisk(folder, pace);
+        loopback = GrpcTestNode.onSlowDisk(folder, pace);
         staff = loopback.staff();
-        pace.eachEntry = EACH_ENTRY;
+        pace.perEntry = EACH_ENTRY;
     }
 
     @AfterEach
     void stop() {
-        pace.eachEntry = Duration.ZERO;
+        pace.perEntry = Duration.ZERO;
         loopback.close();
     }
 
@@ -91,7 +91,7 @@ class OverloadTest {
                 .allSatisfy(each -> assertThat(each.pushback())
                         .hasValueSatisfying(
                                 millis -> assertThat(Long.parseLong(millis)).isBetween(100L, 2_000L)));
-        // The number served depends on the machine. AdmissionTest checks the exact rule with a simulated clock.
+        // The number served depends on the machine. AdmissionControlTest checks the exact rule with a simulated clock.
         assertThat(done).isNotEmpty();
         assertThat(mostWaiting).as("a queue that stands is cut").isLessThan(CALLS / 2);
     }
@@ -107,7 +107,7 @@ class OverloadTest {
         try {
             await().until(this::refuses);
             var settings = ClientSettings.of(List.of(new NodeAddress("127.0.0.1", loopback.port())))
-                    .withToken(() -> loopback.tokens.issue(Loopback.STAFF, ""))
+                    .withToken(() -> loopback.tokens.issue(GrpcTestNode.STAFF, ""))
                     .withTimeout(TIMEOUT);
             try (var client = new LibraryClient(settings)) {
                 var calls = new ArrayList<CompletableFuture<Boolean>>();
@@ -154,7 +154,8 @@ class OverloadTest {
             for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime()) {
                 LockSupport.parkNanos(early);
             }
-            mostWaiting = Math.max(mostWaiting, loopback.one.node().counters().proposalsWaiting());
+            mostWaiting =
+                    Math.max(mostWaiting, loopback.testNode.node().counters().proposalsWaiting());
             stub.withDeadlineAfter(TIMEOUT)
                     .submitOperation(OperationRequest.getDefaultInstance(), new Listener(number));
         }

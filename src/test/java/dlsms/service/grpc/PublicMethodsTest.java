@@ -6,7 +6,7 @@ import com.google.protobuf.Descriptors;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import dlsms.core.seat.value.Permission;
+import dlsms.core.model.value.Permission;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRule.Callers;
 import dlsms.wire.v1.CreateDeviceKeyRequest;
@@ -33,11 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that every public method has an access rule, which is enforced before the method runs. */
 class PublicMethodsTest {
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterAll
@@ -49,7 +49,7 @@ class PublicMethodsTest {
     void everyMethodHasAnAccessRule() {
         assertThat(methods())
                 .hasSizeGreaterThan(30)
-                .allSatisfy(method -> assertThat(GrpcApi.METHODS.has(method.getFullMethodName()))
+                .allSatisfy(method -> assertThat(GrpcApi.METHOD_RULES.has(method.getFullMethodName()))
                         .as("%s has the option (rule) with a permission in proto/", method.getFullMethodName())
                         .isTrue());
     }
@@ -59,8 +59,8 @@ class PublicMethodsTest {
         assertThat(methods())
                 .filteredOn(method -> callers(method) != Callers.ANYBODY)
                 .hasSizeGreaterThan(20)
-                .allSatisfy(method -> RefusedCall.of(() -> call(loopback.nobody(), method))
-                        .is(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required"));
+                .allSatisfy(method -> RefusedCall.of(() -> call(loopback.anonymous(), method))
+                        .assertMatches(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required"));
     }
 
     @Test
@@ -75,11 +75,11 @@ class PublicMethodsTest {
 
     @Test
     void gateKeyIsNotAcceptedAsAToken() {
-        Caller gate = loopback.nobody().withToken(gateKey());
+        Caller gate = loopback.anonymous().withToken(gateKey());
         assertThat(methods())
                 .filteredOn(method -> callers(method) != Callers.ANYBODY)
                 .allSatisfy(method -> RefusedCall.of(() -> call(gate, method))
-                        .is(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token"));
+                        .assertMatches(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token"));
     }
 
     @Test
@@ -121,11 +121,11 @@ class PublicMethodsTest {
                         .setCard("1")
                         .setDirection(ReportPassageRequest.Direction.IN)
                         .setTime(Timestamp.newBuilder()
-                                .setSeconds(loopback.one.clock.now().getEpochSecond()))
+                                .setSeconds(loopback.testNode.clock.now().getEpochSecond()))
                 : DynamicMessage.newBuilder(field.getContainingType());
         try {
             call(
-                    loopback.nobody(),
+                    loopback.anonymous(),
                     method,
                     request.setField(field, text).build().toByteArray());
             return Code.OK;
@@ -136,14 +136,14 @@ class PublicMethodsTest {
 
     @Test
     void unknownMethodDefaultsToStaffOnly() {
-        assertThat(GrpcApi.METHODS.of("library.SeatService/Burn"))
+        assertThat(GrpcApi.METHOD_RULES.of("library.SeatService/Burn"))
                 .matches(rule -> rule.callers() == Callers.PERMITTED)
                 .extracting(MethodRule::permission)
                 .isEqualTo(Optional.of(Permission.FULL));
     }
 
     private static Callers callers(MethodDescriptor<?, ?> method) {
-        return GrpcApi.METHODS.of(method.getFullMethodName()).callers();
+        return GrpcApi.METHOD_RULES.of(method.getFullMethodName()).callers();
     }
 
     private static List<? extends MethodDescriptor<?, ?>> methods() {

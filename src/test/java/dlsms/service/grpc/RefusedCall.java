@@ -30,7 +30,7 @@ public record RefusedCall(Status.Code code, String text, String reason, Map<Stri
         return error.getStatus().getCode();
     }
 
-    public void is(Status.Code expectedCode, String expectedReason, String expectedText) {
+    public void assertMatches(Status.Code expectedCode, String expectedReason, String expectedText) {
         Assertions.assertThat(code + " " + reason + " " + text)
                 .isEqualTo(expectedCode + " " + expectedReason + " " + expectedText);
     }

@@ -2,14 +2,14 @@ package dlsms.service.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.value.Role;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
 import dlsms.net.gate.CallerAddress;
 import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
-import dlsms.service.CallTerms;
+import dlsms.service.RequestOptions;
 import dlsms.service.Result;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -50,7 +50,7 @@ class RepliesTest {
                 null,
                 new CallGuard.Admitted(
                         new Actor(new UserId(1), Role.STUDENT, "alice"),
-                        new CallTerms("", Call.Freshness.LINEARIZABLE),
+                        new RequestOptions("", Call.Freshness.LINEARIZABLE),
                         () -> false,
                         ""),
                 new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty()),

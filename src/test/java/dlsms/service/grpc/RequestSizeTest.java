@@ -28,11 +28,11 @@ class RequestSizeTest {
                     .mapToObj(at -> "N" + at + ",Ann," + "x".repeat(900) + "\n")
                     .collect(Collectors.joining()));
 
-    private static Loopback loopback;
+    private static GrpcTestNode loopback;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        loopback = Loopback.withSampleData(folder);
+        loopback = GrpcTestNode.withSampleData(folder);
     }
 
     @AfterAll
@@ -56,13 +56,13 @@ class RequestSizeTest {
     @ParameterizedTest
     @ValueSource(strings = {"identity", "gzip"})
     void uploadIsRefusedWhileOthersHoldTheMemory(String compression) {
-        Permit others = loopback.api.gate().permits().upload();
-        others.hold(Limit.UPLOAD_BYTES.max() - (1 << 20));
+        Permit others = loopback.api.gate().permits().acquireUpload();
+        others.addBytes(Limit.UPLOAD_BYTES.max() - (1 << 20));
         try {
             assertThatThrownBy(() -> preview(compression))
                     .hasMessageContaining("RESOURCE_EXHAUSTED: Busy: uploadBytesHeldMax");
         } finally {
-            others.giveBack();
+            others.release();
         }
     }
 

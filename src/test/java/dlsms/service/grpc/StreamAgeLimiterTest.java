@@ -32,7 +32,7 @@ class StreamAgeLimiterTest {
 
     @BeforeEach
     void start() throws IOException {
-        var age = new StreamAgeLimiter(GrpcApi.METHODS, Duration.ofMillis(300), timer);
+        var age = new StreamAgeLimiter(GrpcApi.METHOD_RULES, Duration.ofMillis(300), timer);
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .directExecutor()
                 .addService(ServerInterceptors.intercept(health.getHealthService(), age))
@@ -53,7 +53,7 @@ class StreamAgeLimiterTest {
                 .build();
         try {
             var ends = new ConcurrentLinkedQueue<Status>();
-            StrangersTest.watch(channel, ends);
+            UnauthenticatedClientsTest.watch(channel, ends);
             await().until(() -> ends.size() == 1);
             assertThat(ends.peek().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
             assertThat(ends.peek().getDescription()).contains("begin another");

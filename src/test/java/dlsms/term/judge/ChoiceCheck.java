@@ -1,25 +1,25 @@
 package dlsms.term.judge;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.Offer;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatFeature;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.SeatPreference;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,7 +35,7 @@ final class ChoiceCheck {
     private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.field();
 
     /** The refusals that make an offer worthless, whenever they begin to apply. */
-    private static final Set<Refusal> UNAVAILABLE = EnumSet.of(
+    private static final Set<Refusal> UNAVAILABLE_REFUSALS = EnumSet.of(
             Refusal.SEAT_TAKEN,
             Refusal.OFFERED,
             Refusal.SEAT_IN_MAINTENANCE,
@@ -45,7 +45,7 @@ final class ChoiceCheck {
             Refusal.CLOSED);
 
     /** The refusals of a new offer that its user can overcome: by naming guests, waiting seconds, or a proof. */
-    private static final Set<Refusal> SURMOUNTABLE = EnumSet.of(
+    private static final Set<Refusal> RECOVERABLE_REFUSALS = EnumSet.of(
             Refusal.TOO_FEW_GUESTS,
             Refusal.DRAW_UNDER_WAY,
             Refusal.NETWORK_NEEDED,
@@ -53,73 +53,73 @@ final class ChoiceCheck {
             Refusal.DESK_NEEDED,
             Refusal.CHECK_IN_FIRST);
 
-    private final Observations seen;
+    private final Observations observations;
 
     ChoiceCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             if (change.before().isEmpty()) {
                 Reservation given = change.record();
-                needs(step, given).ifPresent(features -> checkGiven(step, given, features));
+                requiredFeatures(step, given).ifPresent(features -> checkAssigned(step, given, features));
             }
         }
-        for (SeatEvent event : step.events()) {
-            if (event instanceof SeatEvent.WaiterNotified told
+        for (LibraryEvent event : step.events()) {
+            if (event instanceof LibraryEvent.WaiterNotified told
                     && told.entry().span().isPresent()
                     && !isWithdrawn(told)) {
                 checkNewOffer(step, told);
             }
         }
         if (!step.events().isEmpty()) {
-            seen.state.waitlist().all().stream()
+            observations.state.waitlist().all().stream()
                     .filter(entry -> entry.offer().isPresent() && entry.span().isPresent())
                     .forEach(entry -> checkOpenOffer(step, entry));
         }
     }
 
     /** Returns the features that the user asked for, or empty if somebody chose the seat by hand. */
-    private Optional<List<String>> needs(Step step, Reservation given) {
-        if (step.command() instanceof SeatCommand.ReserveAny any) {
-            return needs(any.wish());
+    private Optional<List<String>> requiredFeatures(Step step, Reservation given) {
+        if (step.command() instanceof LibraryCommand.ReserveAny any) {
+            return requiredFeatures(any.criteria());
         }
         if (step.command() instanceof DrawCommand.ServeDraw) {
             return step.changes(DrawEntry.class).stream()
                     .filter(change -> change.cause() == Cause.DRAW_WON
                             && change.record().user().equals(given.user()))
-                    .map(change -> change.record().wish())
+                    .map(change -> change.record().criteria())
                     .filter(wish -> wish.slot().overlaps(given.slot())
                             && wish.party().people() == given.party().people())
                     .max(Comparator.comparing(wish -> wish.slot().equals(given.slot())))
-                    .flatMap(ChoiceCheck::needs);
+                    .flatMap(ChoiceCheck::requiredFeatures);
         }
-        boolean isReplacement = step.command() instanceof SeatCommand.ReportProblem
-                || step.command() instanceof SeatCommand.ChangeSeat
-                || step.command() instanceof SeatCommand.EndSeatReport;
+        boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem
+                || step.command() instanceof LibraryCommand.ChangeSeat
+                || step.command() instanceof LibraryCommand.EndSeatReport;
         return step.changes(Reservation.class).stream()
                 .map(Step.Change::record)
                 .filter(old -> isReplacement && old.stayId().equals(given.stayId()))
                 .findFirst()
-                .map(old -> seen.seat(old.seat()).features());
+                .map(old -> observations.seat(old.seat()).features());
     }
 
-    private static Optional<List<String>> needs(SeatWish wish) {
+    private static Optional<List<String>> requiredFeatures(SeatCriteria wish) {
         SeatPreference last = wish.preferences().getLast();
         return wish.preferences().size() == 1 && last.seat().isEmpty()
                 ? Optional.of(last.features())
                 : Optional.empty();
     }
 
-    private void checkGiven(Step step, Reservation given, List<String> features) {
+    private void checkAssigned(Step step, Reservation given, List<String> features) {
         String how = given.details().origin().isPresent()
                 ? "a move gives"
-                : step.command() instanceof SeatCommand.ReserveAny ? "any seat gives" : "the draw gives";
+                : step.command() instanceof LibraryCommand.ReserveAny ? "any seat gives" : "the draw gives";
         // Some seats may be refused for a start in the past, and others not, if they were in use until recently.
         // A seat whose report ends before the start looks free, but is no replacement for itself.
-        Slot wanted = step.command() instanceof SeatCommand.ReserveAny any
-                ? any.wish().slot()
+        Slot wanted = step.command() instanceof LibraryCommand.ReserveAny any
+                ? any.criteria().slot()
                 : given.slot();
         boolean couldSpare = wanted.start().isAfter(step.time().minusSeconds(60))
                 && step.changes(Seat.class).stream()
@@ -128,13 +128,13 @@ final class ChoiceCheck {
         checkSeat(
                 how,
                 given.user(),
-                seen.seat(given.seat()),
-                step.rest(given.slot()),
-                new SeatNeeds(features, people(step, given), true),
+                observations.seat(given.seat()),
+                step.remainder(given.slot()),
+                new SeatRequirements(features, people(step, given), true),
                 couldSpare);
         if (step.command() instanceof DrawCommand.ServeDraw
                 && given.slot().start().isBefore(step.time())) {
-            found("the draw gives a seat whose start has passed", given.user(), given.id());
+            report("the draw gives a seat whose start has passed", given.user(), given.id());
         }
     }
 
@@ -144,29 +144,29 @@ final class ChoiceCheck {
         return step.changes(Reservation.class).stream()
                 .map(Step.Change::record)
                 .filter(old -> old.stayId().equals(given.stayId()) && !old.id().equals(given.id()))
-                .map(old -> seen.seat(old.seat()).details().people())
+                .map(old -> observations.seat(old.seat()).details().people())
                 .findFirst()
                 .map(capacity -> stated > 1 ? Math.min(stated, capacity) : capacity)
                 .orElse(stated);
     }
 
-    private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatNeeds needs, boolean couldSpare) {
-        if (seen.isReported(seat, slot)) {
-            found(how + " a seat that was reported as unusable", user, "seat " + seat.id());
+    private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatRequirements needs, boolean couldSpare) {
+        if (observations.isReported(seat, slot)) {
+            report(how + " a seat that was reported as unusable", user, "seat " + seat.id());
         }
         if (!needs.areMetBy(seat)) {
-            found(how + " a seat that lacks what was asked for", user, "seat " + seat.id());
+            report(how + " a seat that lacks what was asked for", user, "seat " + seat.id());
         }
         boolean isNeedless = couldSpare
                 && seat.isAccessible()
                 && !needs.features().contains(ACCESSIBLE)
-                && seen.state.seats().stream()
+                && observations.state.seats().stream()
                         .anyMatch(other -> Scope.of(other).equals(Scope.of(seat))
                                 && !other.isAccessible()
                                 && needs.areMetBy(other)
-                                && seen.isFree(other, slot));
+                                && observations.isFree(other, slot));
         if (isNeedless) {
-            seen.found(
+            observations.report(
                     Promise.EQUAL_CHANCES,
                     how + " an accessible desk away while another is free",
                     user,
@@ -175,50 +175,53 @@ final class ChoiceCheck {
     }
 
     /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */
-    private boolean isWithdrawn(SeatEvent.WaiterNotified told) {
-        return seen.state
+    private boolean isWithdrawn(LibraryEvent.WaiterNotified told) {
+        return observations
+                .state
                 .waitlistEntry(told.entry().id())
                 .filter(entry -> entry.notified().isEmpty())
                 .isPresent();
     }
 
-    private void checkNewOffer(Step step, SeatEvent.WaiterNotified told) {
+    private void checkNewOffer(Step step, LibraryEvent.WaiterNotified told) {
         WaitlistEntry entry = told.entry();
-        Slot slot = step.rest(entry.span().orElseThrow());
+        Slot slot = step.remainder(entry.span().orElseThrow());
         // A user who has a seat then may have to move, and the other desk must be free for that whole stay.
         boolean couldSpare = entry.seat().isEmpty()
                 && entry.offer().isPresent()
-                && seen.state.reservationsOf(entry.user()).stream()
+                && observations.state.reservationsOf(entry.user()).stream()
                         .noneMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
         checkSeat(
                 "an offer gives",
                 entry.user(),
-                seen.seat(told.seat()),
+                observations.seat(told.seat()),
                 slot,
-                entry.needs().orElse(new SeatNeeds(List.of(), 1, true)),
+                entry.requirements().orElse(new SeatRequirements(List.of(), 1, true)),
                 couldSpare);
         refusal(entry, told.seat(), slot)
-                .filter(why -> !SURMOUNTABLE.contains(why) && !UNAVAILABLE.contains(why))
-                .ifPresent(why -> found("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
+                .filter(why -> !RECOVERABLE_REFUSALS.contains(why) && !UNAVAILABLE_REFUSALS.contains(why))
+                .ifPresent(why -> report("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
     }
 
     private void checkOpenOffer(Step step, WaitlistEntry entry) {
         Offer offer = entry.offer().orElseThrow();
-        refusal(entry, offer.seat(), step.rest(offer.slot()))
-                .filter(UNAVAILABLE::contains)
-                .ifPresent(why ->
-                        found("an offer stays after its seat is gone", entry.user(), why + " at seat " + offer.seat()));
+        refusal(entry, offer.seat(), step.remainder(offer.slot()))
+                .filter(UNAVAILABLE_REFUSALS::contains)
+                .ifPresent(why -> report(
+                        "an offer stays after its seat is gone", entry.user(), why + " at seat " + offer.seat()));
     }
 
     private Optional<Refusal> refusal(WaitlistEntry entry, SeatId seat, Slot slot) {
-        var party = new PartyWish(entry.needs().map(SeatNeeds::people).orElse(1), List.of());
-        return seen.facts.answerTo(entry.user(), new SeatCommand.Reserve(entry.user(), seat, slot, false, party))
+        var party = new PartyRequest(
+                entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
+        return observations.groundTruth.dryRun(
+                                entry.user(), new LibraryCommand.Reserve(entry.user(), seat, slot, false, party))
                         instanceof Outcome.Rejected why
                 ? Optional.of(why.refusal())
                 : Optional.empty();
     }
 
-    private void found(String what, UserId user, Object details) {
-        seen.found(Promise.GIVEN_SEATS_ARE_USABLE, what, user, details);
+    private void report(String what, UserId user, Object details) {
+        observations.report(Promise.GIVEN_SEATS_ARE_USABLE, what, user, details);
     }
 }

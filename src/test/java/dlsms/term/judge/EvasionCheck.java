@@ -1,10 +1,10 @@
 package dlsms.term.judge;
 
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Guest;
-import dlsms.core.seat.Reservation;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
+import dlsms.core.model.Reservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,17 +12,17 @@ import java.util.List;
 /** Checks one part of {@link Promise#LIMITS_HOLD}: guests who never came don't spare their host a penalty. */
 final class EvasionCheck {
 
-    private final Observations seen;
+    private final Observations observations;
 
     EvasionCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation room = change.record();
             if (change.cause() == Cause.STAYED_AWAY && hadNoGuests(room) && isPenaltyDue(room, step)) {
-                seen.found(
+                observations.report(
                         Promise.LIMITS_HOLD,
                         "no penalty for leaving a room whose guests never came",
                         room.user(),
@@ -37,20 +37,20 @@ final class EvasionCheck {
         return !guests.isEmpty()
                 && guests.stream()
                         .allMatch(guest -> guest.hasDeclined()
-                                && !seen.facts.hasVisitedSince(guest.user(), earliest)
-                                && !seen.facts.hasUnreportedPassage(guest.user()));
+                                && !observations.groundTruth.hasVisitedSince(guest.user(), earliest)
+                                && !observations.groundTruth.hasUnreportedPassage(guest.user()));
     }
 
     private boolean isPenaltyDue(Reservation room, Step step) {
         BookingRules settings =
-                seen.settings(room.user(), room.seat(), room.slot().start());
-        return settings.isOn(BookingRule.LATE_RETURN_COUNTS)
+                observations.settings(room.user(), room.seat(), room.slot().start());
+        return settings.isEnabled(BookingRule.LATE_RETURN_COUNTS)
                 && settings.has(BookingRule.NO_SHOWS_MAX)
                 && !room.details().interrupted()
                 && !room.details().noCheckIn()
                 && room.details().problem().isEmpty()
-                && seen.standing(room.user()).penalties().stream()
+                && observations.accountDetails(room.user()).penalties().stream()
                         .noneMatch(each -> each.noShows().contains(room.slot().start())
-                                || each.suspension(step.time()).isPresent());
+                                || each.activeSuspensionEnd(step.time()).isPresent());
     }
 }

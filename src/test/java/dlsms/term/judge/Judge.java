@@ -1,8 +1,8 @@
 package dlsms.term.judge;
 
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -10,34 +10,34 @@ import java.util.function.Consumer;
 
 /**
  * Checks the {@link Promise}s from the people's side. It reads the library's settings, what pages and messages show,
- * and the {@link Facts}, but knows nothing of how the rules decide.
+ * and the {@link GroundTruth}, but knows nothing of how the rules decide.
  */
 public final class Judge {
 
-    private final Observations seen;
+    private final Observations observations;
     private final PenaltyCheck penalties;
-    private final Shares shares;
+    private final FairnessCheck fairness;
     private final List<Consumer<Step>> checks;
 
-    public Judge(SeatState state, Facts facts) {
-        seen = new Observations(state, facts);
-        penalties = new PenaltyCheck(seen);
-        shares = new Shares(seen);
+    public Judge(LibraryState state, GroundTruth facts) {
+        observations = new Observations(state, facts);
+        penalties = new PenaltyCheck(observations);
+        fairness = new FairnessCheck(observations);
         checks = List.of(
                 penalties::check,
-                new LossCheck(seen)::check,
-                new LimitCheck(seen)::check,
-                new EvasionCheck(seen)::check,
-                new ChoiceCheck(seen)::check,
-                new WasteCheck(seen)::check,
-                shares::check,
-                new RequestCheck(seen)::check,
-                new MessageCheck(seen)::check);
+                new LossCheck(observations)::check,
+                new LimitCheck(observations)::check,
+                new EvasionCheck(observations)::check,
+                new ChoiceCheck(observations)::check,
+                new WasteCheck(observations)::check,
+                fairness::check,
+                new RequestCheck(observations)::check,
+                new MessageCheck(observations)::check);
     }
 
     /** Judges a command. Call it right after the command was applied. */
     public void observe(Step step) {
-        seen.record(step);
+        observations.record(step);
         checks.forEach(check -> check.accept(step));
     }
 
@@ -47,17 +47,17 @@ public final class Judge {
     }
 
     /** Judges what needs a whole term. */
-    public void conclude() {
-        shares.conclude();
+    public void finish() {
+        fairness.finish();
     }
 
-    public Shares shares() {
-        return shares;
+    public FairnessCheck fairness() {
+        return fairness;
     }
 
     /** Returns the first finding of each kind, earliest first. */
     public List<Finding> findings() {
-        return seen.findings.values().stream()
+        return observations.findings.values().stream()
                 .sorted(Comparator.comparing(Finding::time))
                 .toList();
     }

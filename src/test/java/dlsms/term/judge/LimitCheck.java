@@ -1,20 +1,20 @@
 package dlsms.term.judge;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.LimitPeriod;
-import dlsms.core.seat.Presence;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.QuotaPeriod;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -35,24 +35,25 @@ final class LimitCheck {
     /** More replacement seats than anybody needs in a day. */
     private static final int REPORTS_MAX = 4;
 
-    private final Observations seen;
+    private final Observations observations;
     private final Map<ReservationId, Instant> exemptUntil = new TreeMap<>();
     private final Map<ReservationId, Instant> exemptionOfStay = new TreeMap<>();
     private final Map<UserId, Deque<Instant>> reports = new TreeMap<>();
-    private final Set<ReservationId> staysToProve = new TreeSet<>();
+    private final Set<ReservationId> staysNeedingProof = new TreeSet<>();
 
     /** The users and periods of draw entries that a closure has cut, and that need not fit the rules for lengths. */
-    private final Set<List<Object>> cutEntries = new HashSet<>();
+    private final Set<List<Object>> shortenedEntries = new HashSet<>();
 
     LimitCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
         step.changes(DrawEntry.class).stream()
                 .filter(change -> change.cause() == Cause.DRAW_CHANGED)
-                .forEach(change -> cutEntries.add(List.of(
-                        change.record().wish().user(), change.record().wish().slot())));
+                .forEach(change -> shortenedEntries.add(List.of(
+                        change.record().criteria().user(),
+                        change.record().criteria().slot())));
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation after = change.record();
             boolean addsTime = change.before().stream()
@@ -72,29 +73,31 @@ final class LimitCheck {
 
     private void checkNewTime(Step step, Step.Change<Reservation> change) {
         Reservation got = change.record();
-        boolean isChosen = step.isBy(got.user()) && !seen.facts.isExempt(got.user())
+        boolean isChosen = step.isBy(got.user()) && !observations.groundTruth.isExempt(got.user())
                 || step.command() instanceof DrawCommand.ServeDraw;
         boolean isGivenBack = change.cause() == Cause.UNDONE || change.cause() == Cause.GIVEN_AGAIN;
-        boolean isReplacement = step.command() instanceof SeatCommand.ReportProblem;
+        boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem;
         Instant exempt = exemption(step, change, isChosen, isGivenBack || isReplacement);
         exemptUntil.put(got.id(), exempt);
         exemptionOfStay.put(got.stayId(), exempt);
         if (!isChosen || isGivenBack) {
             return;
         }
-        BookingRules settings = seen.settings(got.user(), got.seat(), got.slot().start());
+        BookingRules settings =
+                observations.settings(got.user(), got.seat(), got.slot().start());
         boolean needsApproval = Stream.of(got.slot().start(), got.slot().end().minusMillis(1))
-                .anyMatch(
-                        moment -> seen.settings(got.user(), got.seat(), moment).isOn(BookingRule.APPROVAL_HOURS));
+                .anyMatch(moment ->
+                        observations.settings(got.user(), got.seat(), moment).isEnabled(BookingRule.APPROVAL_HOURS));
         if (change.before().isEmpty() && needsApproval && !got.awaitsApproval()) {
-            found("a room without its approval", got);
+            report("a room without its approval", got);
         }
         if (!isReplacement) {
-            Slot added = step.rest(got.slot())
+            Slot added = step.remainder(got.slot())
                     .from(change.before().map(before -> before.slot().end()).orElse(Instant.EPOCH));
             checkDays(step, got, added);
             checkLength(
-                    got, seen.settings(got.user(), got.seat(), got.staySlot().start()));
+                    got,
+                    observations.settings(got.user(), got.seat(), got.staySlot().start()));
             checkSeatsAtATime(got, added, settings);
             if (exempt.isBefore(got.slot().end())) {
                 checkQuotas(got, added, settings);
@@ -109,11 +112,11 @@ final class LimitCheck {
     private Instant exemption(Step step, Step.Change<Reservation> change, boolean isChosen, boolean isContinuation) {
         Reservation got = change.record();
         Instant before = exemptionOfStay.getOrDefault(got.stayId(), Instant.EPOCH);
-        BookingRules settings = seen.settings(got.user(), got.seat(), step.time());
+        BookingRules settings = observations.settings(got.user(), got.seat(), step.time());
         boolean isWalkIn = got.status() == Reservation.Status.CHECKED_IN
                 && (change.cause() == Cause.SAT_DOWN || before.isAfter(step.time()))
-                && settings.isOn(BookingRule.SITTING_DOWN_IS_FREE)
-                && !settings.isOn(BookingRule.RESERVATION_NEEDED);
+                && settings.isEnabled(BookingRule.SITTING_DOWN_IS_FREE)
+                && !settings.isEnabled(BookingRule.RESERVATION_NEEDED);
         if (isContinuation) {
             return before;
         }
@@ -126,90 +129,94 @@ final class LimitCheck {
     }
 
     private void checkDays(Step step, Reservation got, Slot added) {
-        Calendar calendar = seen.calendar(got.seat());
+        Calendar calendar = observations.calendar(got.seat());
         for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
-            BookingRules settings = seen.settings(got.user(), got.seat(), moment);
+            BookingRules settings = observations.settings(got.user(), got.seat(), moment);
             List<String> groups = settings.list(BookingRule.GROUPS_ONLY);
-            if (!groups.isEmpty() && !groups.contains(seen.standing(got.user()).group())) {
-                found("a seat on a day for other groups", got);
+            if (!groups.isEmpty()
+                    && !groups.contains(observations.accountDetails(got.user()).group())) {
+                report("a seat on a day for other groups", got);
             }
-            if (settings.release(calendar, calendar.openingDay(moment))
+            if (settings.releaseTime(calendar, calendar.openingDay(moment))
                     .filter(step.time()::isBefore)
                     .isPresent()) {
-                found("a seat before its day is released", got);
+                report("a seat before its day is released", got);
             }
-            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1) && isAskedFor(step)) {
-                found("a room for too few people", got);
+            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1) && isNewRequest(step)) {
+                report("a room for too few people", got);
             }
         }
     }
 
     /** A stay that is extended or moved may have been made by staff, or under other rules. */
-    private static boolean isAskedFor(Step step) {
-        return !(step.command() instanceof SeatCommand.ChangeEnd || step.command() instanceof SeatCommand.Move);
+    private static boolean isNewRequest(Step step) {
+        return !(step.command() instanceof LibraryCommand.ChangeEnd || step.command() instanceof LibraryCommand.Move);
     }
 
     /** Counts the day's stays, except those that the library or a fault has cost at least half of their time. */
     private void checkCount(Reservation got, BookingRules settings) {
-        Calendar calendar = seen.calendar(got.seat());
+        Calendar calendar = observations.calendar(got.seat());
         LocalDate day = calendar.day(got.slot().start());
         long stays = sharingLimit(
                         got, BookingRule.DAY_RESERVATIONS_MAX, got.slot().start())
                 .filter(each -> !each.isContinued()
                         && calendar.day(each.slot().start()).equals(day)
-                        && !seen.wasInterruptedByLibrary(each))
-                .filter(each -> counted(each).equals(each.slot()) && each.slot().micros() > 0)
+                        && !observations.wasInterruptedByLibrary(each))
+                .filter(each -> counted(each).equals(each.slot()) && each.slot().lengthMicros() > 0)
                 .filter(each -> !each.details().interrupted()
-                        || each.details().stay().givenBack().isEmpty()
-                        || seen.wasGivenBackLate(each))
+                        || each.details().stay().relinquishedAt().isEmpty()
+                        || observations.wasRelinquishedLate(each))
                 .count();
         if (stays > settings.limit(BookingRule.DAY_RESERVATIONS_MAX)) {
-            found("more reservations than a day allows", got);
+            report("more reservations than a day allows", got);
         }
     }
 
     private void checkLength(Reservation got, BookingRules settings) {
         long max = (long) settings.limit(BookingRule.MINUTES_MAX)
                 + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
-        if (got.staySlot().length().toMinutes() > max + 1 && !cutEntries.contains(List.of(got.user(), got.slot()))) {
-            found("a stay is longer than allowed", got);
+        if (got.staySlot().length().toMinutes() > max + 1
+                && !shortenedEntries.contains(List.of(got.user(), got.slot()))) {
+            report("a stay is longer than allowed", got);
         }
     }
 
     private void checkSeatsAtATime(Reservation got, Slot added, BookingRules settings) {
-        boolean hasAnother = seen.state.reservationsOf(got.user()).stream()
+        boolean hasAnother = observations.state.reservationsOf(got.user()).stream()
                 .anyMatch(other -> !other.id().equals(got.id())
                         && other.status().isOpen()
                         && other.slot().overlaps(added));
         if (hasAnother && settings.limit(BookingRule.SEATS_AT_A_TIME_MAX) == 1) {
-            found("two seats at a time", got);
+            report("two seats at a time", got);
         }
     }
 
     private void checkQuotas(Reservation got, Slot added, BookingRules settings) {
-        Calendar calendar = seen.calendar(got.seat());
+        Calendar calendar = observations.calendar(got.seat());
         for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
             var day = new Slot(
-                    calendar.begin(calendar.day(moment)),
-                    calendar.begin(calendar.day(moment).plusDays(1)));
+                    calendar.startOfDay(calendar.day(moment)),
+                    calendar.startOfDay(calendar.day(moment).plusDays(1)));
             long minutes = counted(got, BookingRule.DAY_MINUTES_MAX, moment)
                     .filter(day::overlaps)
-                    .mapToLong(slot -> slot.within(day).length().toMinutes())
+                    .mapToLong(slot -> slot.intersection(day).length().toMinutes())
                     .sum();
-            if (minutes > seen.settings(got.user(), got.seat(), moment).limit(BookingRule.DAY_MINUTES_MAX)) {
-                found("more time than a day allows", got);
+            if (minutes > observations.settings(got.user(), got.seat(), moment).limit(BookingRule.DAY_MINUTES_MAX)) {
+                report("more time than a day allows", got);
             }
         }
-        RuleTerms.Days days = LimitPeriod.WEEK.around(calendar.day(got.slot().start()), settings);
+        RuleTerms.Days days =
+                QuotaPeriod.WEEK.containing(calendar.day(got.slot().start()), settings);
         var week = new Slot(
-                calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
+                calendar.startOfDay(days.first()),
+                calendar.startOfDay(days.last().plusDays(1)));
         long minutes = sharingLimit(
                         got, BookingRule.WEEK_MINUTES_MAX, got.slot().start())
                 .filter(each -> week.contains(each.slot().start()))
                 .mapToLong(each -> counted(each).length().toMinutes())
                 .sum();
         if (minutes > settings.limit(BookingRule.WEEK_MINUTES_MAX)) {
-            found("more time than a week allows", got);
+            report("more time than a week allows", got);
         }
     }
 
@@ -223,18 +230,21 @@ final class LimitCheck {
 
     /** Returns the user's reservations under the same limit. Those from before the current settings are left out. */
     private Stream<Reservation> sharingLimit(Reservation got, BookingRule limit, Instant moment) {
-        Optional<Scope> place = seen.state.rules().setFor(limit, seen.scope(got.user(), got.seat()), moment);
+        Optional<Scope> place =
+                observations.state.rules().sourceScope(limit, observations.scope(got.user(), got.seat()), moment);
         return place.isEmpty()
                 ? Stream.empty()
-                : seen.reservationsOf(got.user()).stream()
+                : observations.reservationsOf(got.user()).stream()
                         .filter(each -> each.user().equals(got.user())
-                                && each.status().blocks()
-                                && (each.id().equals(got.id()) || each.created().isAfter(seen.settingsSince())))
-                        .filter(each -> seen.state
+                                && each.status().occupiesSeat()
+                                && (each.id().equals(got.id())
+                                        || each.created().isAfter(observations.settingsChangedAt())))
+                        .filter(each -> observations
+                                .state
                                 .rules()
-                                .setFor(
+                                .sourceScope(
                                         limit,
-                                        seen.scope(got.user(), each.seat()),
+                                        observations.scope(got.user(), each.seat()),
                                         each.slot().start())
                                 .equals(place));
     }
@@ -243,8 +253,9 @@ final class LimitCheck {
         Deque<Instant> times = reports.computeIfAbsent(step.actor().user(), any -> new ArrayDeque<>());
         times.add(step.time());
         times.removeIf(step.time().minus(Duration.ofDays(1))::isAfter);
-        if (times.size() > REPORTS_MAX && !seen.facts.isExempt(step.actor().user())) {
-            seen.found(
+        if (times.size() > REPORTS_MAX
+                && !observations.groundTruth.isExempt(step.actor().user())) {
+            observations.report(
                     Promise.LIMITS_HOLD,
                     "one person reports seat after seat",
                     step.actor().user(),
@@ -254,10 +265,11 @@ final class LimitCheck {
 
     private void checkConfirmations(Reservation room) {
         List<UserId> guests = room.party().confirmedGuests();
-        long blocked =
-                guests.stream().filter(guest -> seen.standing(guest).blocked()).count();
+        long blocked = guests.stream()
+                .filter(guest -> observations.accountDetails(guest).isBlocked())
+                .count();
         if (blocked > 0 && guests.size() - blocked < room.party().confirmationsNeeded()) {
-            found("a blocked account confirms a room", room);
+            report("a blocked account confirms a room", room);
         }
     }
 
@@ -265,25 +277,25 @@ final class LimitCheck {
     private void checkProof(Step.Change<Reservation> change) {
         Reservation after = change.record();
         if (change.cause() == Cause.REPORTED_EMPTY) {
-            staysToProve.add(after.stayId());
+            staysNeedingProof.add(after.stayId());
         } else if (after.status() == Reservation.Status.CHECKED_IN
                 && !after.isAway()
-                && staysToProve.remove(after.stayId())) {
-            boolean needsProof = Presence.of(seen.settings(
+                && staysNeedingProof.remove(after.stayId())) {
+            boolean needsProof = PresenceRequirement.of(observations.settings(
                             after.user(), after.seat(), after.slot().start()))
-                    != Presence.NONE;
+                    != PresenceRequirement.NONE;
             boolean mayBeThere = after.members().stream()
-                    .anyMatch(member -> seen.facts.isExempt(member)
-                            || seen.facts.hasUnreportedPassage(member)
-                            || seen.state.seats().stream()
-                                    .anyMatch(seat -> seen.facts.isInside(member, seat.branch())));
+                    .anyMatch(member -> observations.groundTruth.isExempt(member)
+                            || observations.groundTruth.hasUnreportedPassage(member)
+                            || observations.state.seats().stream()
+                                    .anyMatch(seat -> observations.groundTruth.isInside(member, seat.branch())));
             if (needsProof && !mayBeThere) {
-                found("an empty seat is kept from home", after);
+                report("an empty seat is kept from home", after);
             }
         }
     }
 
-    private void found(String what, Reservation reservation) {
-        seen.found(Promise.LIMITS_HOLD, what, reservation.user(), "reservation " + reservation.id());
+    private void report(String what, Reservation reservation) {
+        observations.report(Promise.LIMITS_HOLD, what, reservation.user(), "reservation " + reservation.id());
     }
 }

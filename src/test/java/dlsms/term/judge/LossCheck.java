@@ -1,17 +1,17 @@
 package dlsms.term.judge;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatWish;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.User;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +22,14 @@ import java.util.TreeSet;
 /** Checks {@link Promise#LOSSES_COST_NOTHING}. */
 final class LossCheck {
 
-    private final Observations seen;
+    private final Observations observations;
     private final Set<ReservationId> lostStays = new TreeSet<>();
     private final Map<ReservationId, Integer> priorityOfWin = new TreeMap<>();
     private final Map<UserId, Integer> priorities = new TreeMap<>();
     private final Map<ReservationId, Integer> returnedPriority = new TreeMap<>();
 
     LossCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
@@ -44,7 +44,7 @@ final class LossCheck {
             } else if (isTakenAway(step, change)) {
                 lostStays.add(reservation.stayId());
                 checkPriority(reservation);
-            } else if (step.command() instanceof SeatCommand.Cancel
+            } else if (step.command() instanceof LibraryCommand.Cancel
                     && !step.isBy(reservation.user())
                     && change.cause() == Cause.CANCELLED) {
                 checkPriority(reservation);
@@ -54,22 +54,22 @@ final class LossCheck {
         step.changes(User.class)
                 .forEach(change -> priorities.put(
                         change.record().id(),
-                        change.record().standing().history().drawLosses()));
+                        change.record().details().history().drawLosses()));
         if (step.outcome() instanceof Outcome.Rejected why
                 && why.refusal() == Refusal.DAY_HAS_ENOUGH
-                && step.command() instanceof SeatCommand.ReserveAny any
+                && step.command() instanceof LibraryCommand.ReserveAny any
                 && any.together() == 1) {
-            checkCount(any.wish(), why.limit().orElseThrow().max());
+            checkCount(any.criteria(), why.limit().orElseThrow().max());
         }
     }
 
     private boolean isTakenAway(Step step, Step.Change<Reservation> change) {
         Reservation over = change.record();
-        boolean isByClosure = step.command() instanceof SeatCommand.ChangeSeat
-                || step.command() instanceof SeatCommand.SetOpeningHours;
+        boolean isByClosure = step.command() instanceof LibraryCommand.ChangeSeat
+                || step.command() instanceof LibraryCommand.SetOpeningHours;
         boolean isGivenBackUnusable = over.details().problem().isPresent()
-                && over.details().stay().givenBack().isPresent()
-                && !seen.wasGivenBackLate(over);
+                && over.details().stay().relinquishedAt().isPresent()
+                && !observations.wasRelinquishedLate(over);
         return !over.status().isOpen() && !over.isContinued() && (isByClosure || isGivenBackUnusable);
     }
 
@@ -77,19 +77,20 @@ final class LossCheck {
     private void checkUndo(Step step, Step.Change<Reservation> change) {
         Reservation stay = change.record();
         int before = priorities.getOrDefault(stay.user(), 0);
-        int gained = seen.standing(stay.user()).history().drawLosses() - before;
-        if (step.command() instanceof SeatCommand.Cancel || step.command() instanceof SeatCommand.End) {
+        int gained = observations.accountDetails(stay.user()).history().drawLosses() - before;
+        if (step.command() instanceof LibraryCommand.Cancel || step.command() instanceof LibraryCommand.End) {
             returnedPriority.put(stay.stayId(), gained);
             if (gained > 0
                     && stay.checkedIn().isPresent()
                     && step.time().isAfter(stay.staySlot().start().plus(Duration.ofHours(1)))) {
-                seen.found(Promise.EQUAL_CHANCES, "a win that was used returns its priority", stay.user(), stay.id());
+                observations.report(
+                        Promise.EQUAL_CHANCES, "a win that was used returns its priority", stay.user(), stay.id());
             }
         } else if (change.cause() == Cause.UNDONE && change.before().isEmpty()) {
             lostStays.remove(stay.stayId()); // its user has taken the seat again
             int returned = returnedPriority.getOrDefault(stay.stayId(), 0);
             if (-gained > returned || gained == 0 && returned > 0 && before >= returned) {
-                seen.found(
+                observations.report(
                         Promise.LOSSES_COST_NOTHING,
                         "an undo doesn't restore the priority",
                         stay.user(),
@@ -100,8 +101,9 @@ final class LossCheck {
 
     private void checkPriority(Reservation lost) {
         int spent = Optional.ofNullable(priorityOfWin.remove(lost.stayId())).orElse(0);
-        if (lost.checkedIn().isEmpty() && seen.standing(lost.user()).history().drawLosses() < spent) {
-            seen.found(
+        if (lost.checkedIn().isEmpty()
+                && observations.accountDetails(lost.user()).history().drawLosses() < spent) {
+            observations.report(
                     Promise.LOSSES_COST_NOTHING,
                     "a win that the library cancels uses up the priority",
                     lost.user(),
@@ -109,20 +111,20 @@ final class LossCheck {
         }
     }
 
-    private void checkCount(SeatWish wish, long max) {
+    private void checkCount(SeatCriteria wish, long max) {
         Calendar calendar =
-                seen.state.calendars().at(wish.preferences().getFirst().place());
+                observations.state.calendars().at(wish.preferences().getFirst().place());
         var days = new Slot(
-                calendar.begin(calendar.day(wish.slot().start())),
-                calendar.begin(calendar.day(wish.slot().end()).plusDays(1)));
-        long stays = seen.reservationsOf(wish.user()).stream()
+                calendar.startOfDay(calendar.day(wish.slot().start())),
+                calendar.startOfDay(calendar.day(wish.slot().end()).plusDays(1)));
+        long stays = observations.reservationsOf(wish.user()).stream()
                 .filter(each -> each.slot().overlaps(days))
                 .map(Reservation::stayId)
                 .distinct()
                 .filter(stay -> !lostStays.contains(stay))
                 .count();
         if (stays < max) {
-            seen.found(
+            observations.report(
                     Promise.LOSSES_COST_NOTHING,
                     "a seat that was taken away counts towards the day's reservations",
                     wish.user(),

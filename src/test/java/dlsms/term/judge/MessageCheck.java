@@ -1,16 +1,16 @@
 package dlsms.term.judge;
 
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.LocalPeriod;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.LocalPeriod;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -40,13 +40,13 @@ final class MessageCheck {
             Refusal.TOO_FEW_PEOPLE,
             Refusal.TOO_FEW_GUESTS);
 
-    private final Observations seen;
-    private final Map<UserId, Map<ReservationId, Belief>> beliefs = new TreeMap<>();
+    private final Observations observations;
+    private final Map<UserId, Map<ReservationId, KnownStay>> knownStays = new TreeMap<>();
 
-    private record Belief(SeatId seat, LocalPeriod times, boolean isOpen) {}
+    private record KnownStay(SeatId seat, LocalPeriod times, boolean isOpen) {}
 
     MessageCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
@@ -58,18 +58,19 @@ final class MessageCheck {
                 .forEach(notice -> notice.reservation().ifPresent(told -> learn(notice.user(), latest(changed, told))));
         boolean changesSettings = !step.changes(OpeningHours.class).isEmpty();
         Stream<Reservation> shown = changesSettings
-                ? seen.state.users().stream().flatMap(user -> seen.state.reservationsOf(user.id()).stream())
+                ? observations.state.users().stream()
+                        .flatMap(user -> observations.state.reservationsOf(user.id()).stream())
                 : changed.stream().map(each -> latest(changed, each));
         shown.filter(each -> each.slot().end().isAfter(step.time())
                         && each.details().source().isEmpty())
                 .forEach(each -> compare(step, each));
         if (changesSettings || !step.changes(DrawEntry.class).isEmpty()) {
-            seen.state.draws().entries().forEach(entry -> checkOpen(step, entry));
+            observations.state.draws().entries().forEach(entry -> checkOpen(step, entry));
         }
-        if (step.command() instanceof SeatCommand.Undo
+        if (step.command() instanceof LibraryCommand.Undo
                 && step.outcome() instanceof Outcome.Rejected why
                 && NEW_RESERVATION_ONLY.contains(why.refusal())) {
-            found(
+            report(
                     "the page offers an undo that is refused as a new reservation",
                     step.actor().user(),
                     why.refusal());
@@ -84,27 +85,30 @@ final class MessageCheck {
     }
 
     private void learn(UserId user, Reservation reservation) {
-        beliefs.computeIfAbsent(user, any -> new TreeMap<>()).put(reservation.stayId(), belief(reservation));
+        knownStays.computeIfAbsent(user, any -> new TreeMap<>()).put(reservation.stayId(), toKnownStay(reservation));
     }
 
-    private Belief belief(Reservation reservation) {
-        return new Belief(
+    private KnownStay toKnownStay(Reservation reservation) {
+        return new KnownStay(
                 reservation.seat(),
                 LocalPeriod.of(
-                        reservation.slot(), seen.calendar(reservation.seat()).zone()),
+                        reservation.slot(),
+                        observations.calendar(reservation.seat()).zone()),
                 reservation.status().isOpen());
     }
 
     private void compare(Step step, Reservation shown) {
-        Belief truth = belief(shown);
+        KnownStay truth = toKnownStay(shown);
         for (UserId member : shown.members()) {
-            Belief belief = beliefs.getOrDefault(member, Collections.emptyMap()).get(shown.stayId());
+            KnownStay belief =
+                    knownStays.getOrDefault(member, Collections.emptyMap()).get(shown.stayId());
             boolean agrees = belief == null
                     ? !truth.isOpen() || !member.equals(shown.user())
                     : truth.isOpen() ? truth.equals(belief) : !belief.isOpen();
-            if (!agrees && !seen.state.accounts().orErased(member).isErased()) {
-                found(
-                        step.command() instanceof SeatCommand.SetOpeningHours
+            if (!agrees
+                    && !observations.state.accounts().getOrPlaceholder(member).isErased()) {
+                report(
+                        step.command() instanceof LibraryCommand.SetOpeningHours
                                 ? "new opening hours or a new zone change a stay without a word"
                                 : "a stay changes without a word",
                         member,
@@ -114,16 +118,16 @@ final class MessageCheck {
     }
 
     private void checkOpen(Step step, DrawEntry entry) {
-        Slot slot = step.rest(entry.wish().slot());
-        boolean isOpen = seen.state.seats().stream()
+        Slot slot = step.remainder(entry.criteria().slot());
+        boolean isOpen = observations.state.seats().stream()
                 .filter(seat -> seat.branch().equals(entry.area().branch()))
-                .anyMatch(seat -> seen.state.calendars().at(seat).isOpen(slot.start(), slot.end()));
+                .anyMatch(seat -> observations.state.calendars().at(seat).isOpen(slot.start(), slot.end()));
         if (entry.isActive() && !isOpen) {
-            found("the page shows a draw entry for a time that is closed", entry.user(), entry.day());
+            report("the page shows a draw entry for a time that is closed", entry.user(), entry.day());
         }
     }
 
-    private void found(String what, UserId user, Object details) {
-        seen.found(Promise.MESSAGES_ARE_TRUE, what, user, details);
+    private void report(String what, UserId user, Object details) {
+        observations.report(Promise.MESSAGES_ARE_TRUE, what, user, details);
     }
 }

@@ -1,21 +1,21 @@
 package dlsms.term.judge;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatProblem;
-import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,20 +29,20 @@ import java.util.TreeSet;
 /** What the checks share: the library's settings and pages, the reservations so far, and the findings. */
 final class Observations {
 
-    final SeatState state;
-    final Facts facts;
+    final LibraryState state;
+    final GroundTruth groundTruth;
     final SortedMap<String, Finding> findings = new TreeMap<>();
 
     private final Map<UserId, SortedMap<ReservationId, Reservation>> reservations = new TreeMap<>();
-    private final Map<SeatId, Slot> reported = new TreeMap<>();
-    private final Set<ReservationId> givenBackLate = new TreeSet<>();
+    private final Map<SeatId, Slot> reportedSeats = new TreeMap<>();
+    private final Set<ReservationId> relinquishedLate = new TreeSet<>();
     private final Set<ReservationId> interruptedByLibrary = new TreeSet<>();
     private Instant now = Instant.EPOCH;
-    private Instant settingsSince = Instant.EPOCH;
+    private Instant settingsChangedAt = Instant.EPOCH;
 
-    Observations(SeatState state, Facts facts) {
+    Observations(LibraryState state, GroundTruth facts) {
         this.state = state;
-        this.facts = facts;
+        this.groundTruth = facts;
     }
 
     void record(Step step) {
@@ -59,23 +59,23 @@ final class Observations {
                             && !before.details().interrupted())
                     .map(Reservation::staySlot)
                     .filter(stay -> now.isAfter(stay.start().plus(stay.length().dividedBy(2))))
-                    .ifPresent(stay -> givenBackLate.add(reservation.id()));
+                    .ifPresent(stay -> relinquishedLate.add(reservation.id()));
             if (reservation.details().interrupted() && !step.isBy(reservation.user())) {
                 interruptedByLibrary.add(reservation.stayId());
             }
             if (change.cause() == Cause.PROBLEM_REPORTED) {
-                reported.put(reservation.seat(), new Slot(now, endOfReport(reservation)));
-            } else if (reservation.status() == Reservation.Status.CHECKED_IN && isSeatedByHand(step)) {
-                reported.remove(reservation.seat());
+                reportedSeats.put(reservation.seat(), new Slot(now, endOfReport(reservation)));
+            } else if (reservation.status() == Reservation.Status.CHECKED_IN && isManualCheckIn(step)) {
+                reportedSeats.remove(reservation.seat());
             }
         }
-        if (step.command() instanceof SeatCommand.EndSeatReport end) {
-            reported.remove(end.seat());
+        if (step.command() instanceof LibraryCommand.EndSeatReport end) {
+            reportedSeats.remove(end.seat());
         }
         if (!step.changes(BookingRules.class).isEmpty()
                 || !step.changes(OpeningHours.class).isEmpty()
                 || step.changes(User.class).stream().anyMatch(Observations::changesGroup)) {
-            settingsSince = now;
+            settingsChangedAt = now;
         }
     }
 
@@ -83,28 +83,28 @@ final class Observations {
         return !User.groupOf(change.before()).equals(User.groupOf(change.after()));
     }
 
-    private static boolean isSeatedByHand(Step step) {
-        return step.command() instanceof SeatCommand.CheckIn
-                || step.command() instanceof SeatCommand.SitDown
-                || step.command() instanceof SeatCommand.Move;
+    private static boolean isManualCheckIn(Step step) {
+        return step.command() instanceof LibraryCommand.CheckIn
+                || step.command() instanceof LibraryCommand.SitDown
+                || step.command() instanceof LibraryCommand.Move;
     }
 
     private Instant endOfReport(Reservation reservation) {
         Calendar calendar = calendar(reservation.seat());
         return reservation.details().problem().orElseThrow().kind() == SeatProblem.Kind.OCCUPIED
                 ? now.plus(Duration.ofHours(1))
-                : calendar.beginOfOpeningDay(calendar.openingDay(now).plusDays(1));
+                : calendar.startOfOpeningDay(calendar.openingDay(now).plusDays(1));
     }
 
     /** Notes a broken promise. Only the first finding of each kind is kept. */
-    void found(Promise promise, String what, UserId user, Object details) {
+    void report(Promise promise, String what, UserId user, Object details) {
         var finding = new Finding(promise, what, user, now, String.valueOf(details));
         findings.putIfAbsent(finding.kind(), finding);
     }
 
     /** Returns when staff last changed rules, opening hours or somebody's group. */
-    Instant settingsSince() {
-        return settingsSince;
+    Instant settingsChangedAt() {
+        return settingsChangedAt;
     }
 
     /** Returns the latest version of each reservation that the user has hosted or confirmed. */
@@ -113,8 +113,8 @@ final class Observations {
     }
 
     /** Returns whether the user checked out in the second half of a stay that the library had left alone. */
-    boolean wasGivenBackLate(Reservation reservation) {
-        return givenBackLate.contains(reservation.id());
+    boolean wasRelinquishedLate(Reservation reservation) {
+        return relinquishedLate.contains(reservation.id());
     }
 
     /** Returns whether the page has shown the stay as interrupted after something that its user didn't do. */
@@ -125,7 +125,8 @@ final class Observations {
     /** Returns whether somebody has told the system that the seat can't be used then. */
     boolean isReported(Seat seat, Slot slot) {
         return seat.isReported(slot)
-                || reported.containsKey(seat.id()) && reported.get(seat.id()).overlaps(slot);
+                || reportedSeats.containsKey(seat.id())
+                        && reportedSeats.get(seat.id()).overlaps(slot);
     }
 
     /** Returns whether the page shows the seat as free, and nobody has a report or an offer for it. */
@@ -154,7 +155,7 @@ final class Observations {
         return state.rules().at(scope(user, seat), calendar(seat).openingDay(moment));
     }
 
-    AccountStanding standing(UserId user) {
-        return state.accounts().orErased(user).standing();
+    AccountDetails accountDetails(UserId user) {
+        return state.accounts().getOrPlaceholder(user).details();
     }
 }

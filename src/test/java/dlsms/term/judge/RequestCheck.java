@@ -1,15 +1,15 @@
 package dlsms.term.judge;
 
 import dlsms.core.hours.Calendar;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.DrawEntry;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.DrawCommand;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Cause;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.UserId;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Map;
@@ -22,17 +22,17 @@ import java.util.stream.Stream;
  */
 final class RequestCheck {
 
-    private final Observations seen;
+    private final Observations observations;
 
     /** The local time of day at which each draw entry should start. */
     private final Map<Integer, LocalTime> startTimes = new TreeMap<>();
 
     RequestCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
-        if (step.command() instanceof SeatCommand.EraseUser) {
+        if (step.command() instanceof LibraryCommand.EraseUser) {
             return;
         }
         step.changes(DrawEntry.class).forEach(change -> checkDrawEntry(step, change));
@@ -44,8 +44,8 @@ final class RequestCheck {
             boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
                     || change.before().filter(before -> hadOffer(step, before)).isPresent()
                             && entry.offer().isEmpty();
-            if (ends && !isOver && !step.isBy(entry.user()) && !step.tells(entry.user())) {
-                found("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
+            if (ends && !isOver && !step.isBy(entry.user()) && !step.notifies(entry.user())) {
+                report("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
             }
         }
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
@@ -53,8 +53,8 @@ final class RequestCheck {
             if (change.before().filter(Reservation::isPending).isPresent()
                     && !room.isPending()
                     && !step.isBy(room.user())
-                    && !step.tells(room.user())) {
-                found("a pending room is decided without a word", room.user(), room.id());
+                    && !step.notifies(room.user())) {
+                report("a pending room is decided without a word", room.user(), room.id());
             }
         }
     }
@@ -62,35 +62,36 @@ final class RequestCheck {
     private static boolean hadOffer(Step step, WaitlistEntry entry) {
         return entry.offer().isPresent()
                 && step.events().stream()
-                        .noneMatch(event -> event instanceof SeatEvent.WaiterNotified told
+                        .noneMatch(event -> event instanceof LibraryEvent.WaiterNotified told
                                 && told.entry().equals(entry));
     }
 
     private void checkDrawEntry(Step step, Step.Change<DrawEntry> change) {
         DrawEntry entry = change.record();
-        Calendar calendar = seen.state.calendars().at(entry.area());
+        Calendar calendar = observations.state.calendars().at(entry.area());
         if (step.command() instanceof DrawCommand.EnterDraw asked) {
             startTimes.put(
-                    entry.number(), calendar.local(asked.wish().slot().start()).toLocalTime());
+                    entry.number(),
+                    calendar.toLocal(asked.criteria().slot().start()).toLocalTime());
             if (change.before()
                     .filter(old -> !dayOf(old).equals(dayOf(entry))
-                            && !old.wish().slot().overlaps(entry.wish().slot()))
+                            && !old.criteria().slot().overlaps(entry.criteria().slot()))
                     .isPresent()) {
-                found("a draw entry deletes the one for another day", entry.user(), entry.day());
+                report("a draw entry deletes the one for another day", entry.user(), entry.day());
             }
-        } else if (step.command() instanceof SeatCommand.SetOpeningHours hours
+        } else if (step.command() instanceof LibraryCommand.SetOpeningHours hours
                 && hours.usual().isPresent()) {
             startTimes.remove(entry.number()); // the time zone may have changed
         } else if (change.after().isEmpty()) {
-            if (entry.isActive() && !step.isBy(entry.user()) && !step.tells(entry.user())) {
-                found("a draw entry ends without a word", entry.user(), entry.day());
+            if (entry.isActive() && !step.isBy(entry.user()) && !step.notifies(entry.user())) {
+                report("a draw entry ends without a word", entry.user(), entry.day());
             }
         } else if (change.cause() == Cause.DRAW_ENTERED
                 && !change.before()
                         .orElseThrow()
-                        .wish()
+                        .criteria()
                         .slot()
-                        .overlaps(entry.wish().slot())) {
+                        .overlaps(entry.criteria().slot())) {
             checkRepetition(step, change.before().orElseThrow(), entry, calendar);
         }
     }
@@ -98,7 +99,7 @@ final class RequestCheck {
     private void checkRepetition(Step step, DrawEntry before, DrawEntry next, Calendar calendar) {
         UserId user = next.user();
         if (!next.weekdays().contains(dayOf(next).getDayOfWeek())) {
-            found("a repeating entry returns on another weekday", user, dayOf(next));
+            report("a repeating entry returns on another weekday", user, dayOf(next));
         }
         boolean skips = dayOf(before)
                 .plusDays(1)
@@ -107,32 +108,35 @@ final class RequestCheck {
                                 ? dayOf(next)
                                 : dayOf(before).plusDays(1))
                 .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek()) && !hasEntry(step, user, day));
-        if (skips && !step.tells(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
-            found("a repeating entry skips a day without a word", user, dayOf(next));
+        if (skips && !step.notifies(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
+            report("a repeating entry skips a day without a word", user, dayOf(next));
         }
         LocalTime wanted = startTimes.get(next.number());
-        LocalDate date = calendar.day(next.wish().slot().start());
+        LocalDate date = calendar.day(next.criteria().slot().start());
         if (wanted != null
                 && !calendar.zone()
-                        .instant(date.atTime(wanted))
-                        .equals(next.wish().slot().start())) {
-            found("a repeating entry drifts to another time", user, next.wish().slot());
+                        .toInstant(date.atTime(wanted))
+                        .equals(next.criteria().slot().start())) {
+            report(
+                    "a repeating entry drifts to another time",
+                    user,
+                    next.criteria().slot());
         }
     }
 
     private boolean hasEntry(Step step, UserId user, LocalDate day) {
         return Stream.concat(
-                        seen.state.draws().entriesOf(user).stream(),
+                        observations.state.draws().entriesOf(user).stream(),
                         step.changes(DrawEntry.class).stream().flatMap(change -> change.before().stream()))
                 .anyMatch(entry -> entry.user().equals(user) && dayOf(entry).equals(day));
     }
 
     private LocalDate dayOf(DrawEntry entry) {
-        Calendar calendar = seen.state.calendars().at(entry.area());
+        Calendar calendar = observations.state.calendars().at(entry.area());
         return calendar.openingDay(entry.requestedSlot(calendar.zone()).start());
     }
 
-    private void found(String what, UserId user, Object details) {
-        seen.found(Promise.REQUESTS_ARE_ANSWERED, what, user, details);
+    private void report(String what, UserId user, Object details) {
+        observations.report(Promise.REQUESTS_ARE_ANSWERED, what, user, details);
     }
 }

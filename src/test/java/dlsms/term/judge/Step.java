@@ -1,13 +1,13 @@
 package dlsms.term.judge;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +17,9 @@ import java.util.Optional;
 public record Step(
         Instant time,
         Actor actor,
-        SeatCommand command,
+        LibraryCommand command,
         Outcome outcome,
-        List<SeatEvent> events,
+        List<LibraryEvent> events,
         List<PersonalNotice> notices) {
 
     /** A record's change, with both versions as the same type. */
@@ -32,7 +32,7 @@ public record Step(
 
     <T> List<Change<T>> changes(Class<T> type) {
         List<Change<T>> changes = new ArrayList<>();
-        for (SeatEvent event : events) {
+        for (LibraryEvent event : events) {
             event.changed()
                     .filter(changed -> type.isInstance(changed.record()))
                     .ifPresent(changed -> changes.add(new Change<>(
@@ -47,16 +47,16 @@ public record Step(
         return actor.user().equals(user);
     }
 
-    boolean tells(UserId user) {
+    boolean notifies(UserId user) {
         return notices.stream().anyMatch(notice -> notice.user().equals(user));
     }
 
-    boolean tells(UserId user, PersonalNotice.Kind kind) {
+    boolean notifies(UserId user, PersonalNotice.Kind kind) {
         return notices.stream().anyMatch(notice -> notice.user().equals(user) && notice.kind() == kind);
     }
 
     /** Returns the part of a slot that is not in the past. */
-    Slot rest(Slot slot) {
+    Slot remainder(Slot slot) {
         return slot.from(time);
     }
 }

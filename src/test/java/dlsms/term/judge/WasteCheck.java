@@ -1,16 +1,16 @@
 package dlsms.term.judge;
 
-import dlsms.core.seat.Cause;
-import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.SeatNeeds;
-import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,22 +21,22 @@ import java.util.stream.Stream;
  */
 final class WasteCheck {
 
-    private final Observations seen;
+    private final Observations observations;
 
     WasteCheck(Observations seen) {
-        this.seen = seen;
+        this.observations = seen;
     }
 
     void check(Step step) {
         if (step.events().stream()
-                .anyMatch(event -> event instanceof SeatEvent.WaiterNotified told
+                .anyMatch(event -> event instanceof LibraryEvent.WaiterNotified told
                         && told.entry().offer().isEmpty())) {
             return;
         }
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             change.before().filter(before -> before.status().isOpen()).ifPresent(before -> {
                 Reservation after = change.record();
-                (after.status().blocks() ? before.slot().without(after.slot()) : Stream.of(before.slot()))
+                (after.status().occupiesSeat() ? before.slot().without(after.slot()) : Stream.of(before.slot()))
                         .forEach(freed -> checkSeat(step, before.seat(), freed));
             });
         }
@@ -48,19 +48,20 @@ final class WasteCheck {
                     .flatMap(WaitlistEntry::offer)
                     .ifPresent(offer -> checkSeat(step, offer.seat(), offer.slot()));
             if (change.cause() != Cause.WAIT_HOPELESS) {
-                seen.state
+                observations
+                        .state
                         .waitlistEntry(change.record().id())
-                        .ifPresent(entry -> seen.state.seats().forEach(seat -> check(step, entry, seat)));
+                        .ifPresent(entry -> observations.state.seats().forEach(seat -> check(step, entry, seat)));
             }
         }
     }
 
     private void checkSeat(Step step, SeatId seat, Slot freed) {
         if (freed.end().isAfter(step.time())) {
-            seen.state.waitlist().all().stream()
+            observations.state.waitlist().all().stream()
                     .filter(entry ->
-                            entry.span().filter(step.rest(freed)::overlaps).isPresent())
-                    .forEach(entry -> check(step, entry, seen.seat(seat)));
+                            entry.span().filter(step.remainder(freed)::overlaps).isPresent())
+                    .forEach(entry -> check(step, entry, observations.seat(seat)));
         }
     }
 
@@ -70,16 +71,17 @@ final class WasteCheck {
         if (!waits || !entry.seat().map(seat.id()::equals).orElse(entry.isForPlaceOf(seat)) || !entry.accepts(seat)) {
             return;
         }
-        Slot slot = step.rest(entry.span().orElseThrow());
-        var party = new PartyWish(entry.needs().map(SeatNeeds::people).orElse(1), List.of());
-        if (seen.isFree(seat, slot)
-                && !seen.facts.isExempt(entry.user())
-                && seen.state.waitlistOf(entry.user()).stream()
+        Slot slot = step.remainder(entry.span().orElseThrow());
+        var party = new PartyRequest(
+                entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
+        if (observations.isFree(seat, slot)
+                && !observations.groundTruth.isExempt(entry.user())
+                && observations.state.waitlistOf(entry.user()).stream()
                         .allMatch(other -> other.offer().isEmpty())
-                && seen.facts.answerTo(
-                                entry.user(), new SeatCommand.Reserve(entry.user(), seat.id(), slot, false, party))
+                && observations.groundTruth.dryRun(
+                                entry.user(), new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))
                         instanceof Outcome.Reserved) {
-            seen.found(
+            observations.report(
                     Promise.NO_SEAT_IS_WASTED,
                     "a free seat is not offered",
                     entry.user(),

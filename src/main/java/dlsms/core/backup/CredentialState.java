@@ -1,0 +1,63 @@
+package dlsms.core.backup;
+
+import dlsms.core.model.User;
+import dlsms.core.storage.AppliedRecords;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.ColumnFamily;
+import dlsms.core.storage.Cursor;
+import dlsms.core.storage.MessageRecords;
+import dlsms.core.storage.MetaKey;
+import dlsms.core.storage.RecordKind;
+import dlsms.core.storage.RocksFolder;
+import dlsms.core.storage.StoppedNodeSummary;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.WebhookRecord;
+import dlsms.wire.command.WebhookRecords;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The records of a database that decide which keys are valid. */
+record CredentialState(
+        ClusterRecord cluster, AppliedState applied, Map<Integer, User> users, List<WebhookRecord> webhooks) {
+
+    static CredentialState read(RocksFolder folder) {
+        return new CredentialState(
+                StoppedNodeSummary.cluster(folder).orElse(ClusterRecord.getDefaultInstance()),
+                AppliedRecords.read(folder),
+                users(folder),
+                folder.get(ColumnFamily.META, MetaKey.WEBHOOKS)
+                        .map(MessageRecords::webhooks)
+                        .map(WebhookRecords::getWebhooksList)
+                        .orElse(List.of()));
+    }
+
+    static Map<Integer, User> users(RocksFolder folder) {
+        var users = new TreeMap<Integer, User>();
+        try (Cursor cursor = folder.cursor(ColumnFamily.USERS).seekToFirst()) {
+            for (; cursor.isValid(); cursor.next()) {
+                User user = RecordKind.USER.read(cursor.key(), cursor.value());
+                users.put(user.number(), user);
+            }
+        }
+        return users;
+    }
+
+    /** Returns whether this state has developed from the other, possibly through restores and recoveries. */
+    boolean descendsFrom(CredentialState earlier) {
+        long index = earlier.applied.position().index();
+        String id = earlier.cluster.getClusterId();
+        boolean isSame = cluster.getClusterId().equals(id)
+                || cluster.getFormerClusterIdsList().contains(id);
+        return isSame
+                ? applied.position().index() >= index
+                : cluster.getPredecessorsList().stream()
+                        .anyMatch(each -> each.getTokenSecret().equals(earlier.cluster.getTokenSecret())
+                                && each.getIndex() >= index);
+    }
+
+    @Override
+    public String toString() {
+        return "Credentials(" + cluster.getClusterId() + ")"; // omits the secrets
+    }
+}

@@ -1,0 +1,213 @@
+package dlsms.core.backup;
+
+import dlsms.core.codec.UserCodec;
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.RevokedSessions;
+import dlsms.core.model.SecondFactor;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.storage.ColumnFamily;
+import dlsms.core.storage.MetaKey;
+import dlsms.core.storage.RecordKind;
+import dlsms.core.storage.RocksBatch;
+import dlsms.core.storage.RocksFolder;
+import dlsms.wire.command.WebhookRecord;
+import dlsms.wire.command.WebhookRecords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Withdraws keys in a restored database before a node serves it: those that any newer state no longer accepts, or all
+ * of them. Passwords and rights are never copied from the newer state, because an intruder may have set them.
+ */
+final class KeyWithdrawals {
+
+    private static final String WEBHOOK_PROBLEM = "its secret was withdrawn in a restore: add the webhook again";
+
+    private final CredentialState backup;
+    private final List<CredentialState> newerStates;
+    private final boolean withdrawsAll;
+    private final Instant now;
+
+    KeyWithdrawals(CredentialState backup, List<CredentialState> newerStates, boolean withdrawsAll, Instant now) {
+        this.backup = backup;
+        this.newerStates = newerStates;
+        this.withdrawsAll = withdrawsAll;
+        this.now = now;
+    }
+
+    Restore.AccessChanges writeTo(RocksFolder staged) {
+        RocksBatch batch = staged.batch();
+        var changed = new ArrayList<User>();
+        for (User user : backup.users().values()) {
+            AccountDetails next = detailsAfterWithdrawal(user);
+            if (!next.equals(user.details())) {
+                changed.add(user);
+                batch.put(ColumnFamily.USERS, RecordKind.USER.key(user.number()), UserCodec.encode(user.with(next)));
+            }
+        }
+        List<String> disabled = backup.webhooks().stream()
+                .filter(this::isWithdrawn)
+                .map(WebhookRecord::getName)
+                .toList();
+        if (!disabled.isEmpty()) {
+            var webhooks = WebhookRecords.newBuilder();
+            backup.webhooks()
+                    .forEach(each -> webhooks.addWebhooks(
+                            isWithdrawn(each)
+                                    ? each.toBuilder()
+                                            .setProblem(WEBHOOK_PROBLEM)
+                                            .build()
+                                    : each));
+            batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
+        }
+        staged.write(batch);
+        // A successor may itself have lost withdrawals.
+        boolean isComplete = !newerStates.isEmpty()
+                && newerStates.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
+        return new Restore.AccessChanges(
+                isComplete,
+                studentIds(changed.stream()),
+                studentIds(newerUsers().filter(user -> !backup.users().containsKey(user.number()))),
+                studentIds(newerUsers().filter(this::hasChangedAccess)),
+                disabled);
+    }
+
+    private AccountDetails detailsAfterWithdrawal(User user) {
+        if (user.isErased() || !has(Behaviour.SIGN_OUT_EVERYWHERE)) { // level 0 has neither keys nor sign-outs
+            return user.details();
+        }
+        if (withdrawsAll) {
+            return withoutKeys(user);
+        }
+        AccountDetails standing = user.details();
+        for (CredentialState state : newerStates) {
+            User later = state.users().get(user.number());
+            if (later == null || later.isErased()) {
+                return withoutKeys(user);
+            }
+            if (has(Behaviour.SESSION_REVOCATION)) {
+                // A restore changes the account back, and so ends the same sessions as a change by staff.
+                later = later.with(
+                        later.security().with(later.security().revokedSessions().afterChange(later, user, now)));
+            }
+            if (needsSignOut(user, later)) {
+                return withoutKeys(user);
+            }
+            standing = limitedTo(standing, later.details());
+        }
+        return standing;
+    }
+
+    private AccountDetails withoutKeys(User user) {
+        return user.details().signedOutMonotonically(now).with(Optional.empty());
+    }
+
+    /** Returns whether only signing out everywhere keeps the account from regaining access that it has lost. */
+    private boolean needsSignOut(User user, User later) {
+        // Somebody who got a session or a key after a demotion would get the earlier rights too.
+        boolean hasLostRights = !later.rights().includes(user.rights());
+        boolean isPromoted = user.rights().isNone() && !later.rights().isNone();
+        boolean isBlocked = later.details().isBlocked() && !user.details().isBlocked();
+        // The number of an issuer whom the backup lacks will be given to somebody else.
+        boolean hasLostIssuer = later.security().keys().stream()
+                .map(key -> key.issuer().value())
+                .anyMatch(issuer -> issuer
+                        > backup.users().keySet().stream()
+                                .mapToInt(number -> number)
+                                .max()
+                                .orElse(0));
+        return hasLostRights
+                || MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasLostIssuer)
+                || !has(Behaviour.SESSION_REVOCATION)
+                        && (isPromoted || !later.security().revokedSessions().equals(RevokedSessions.NONE))
+                || !has(Behaviour.INDIVIDUAL_REVOCATION)
+                        && later.details().access().calendarRenewals() > 0;
+    }
+
+    // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
+    private AccountDetails limitedTo(AccountDetails standing, AccountDetails later) {
+        AccountDetails signedOut = later.signedOutTime()
+                .filter(time -> standing.signedOutTime().stream().allMatch(time::isAfter))
+                .map(standing::signedOutAt)
+                .orElse(standing);
+        return signedOut
+                .with(limitedTo(signedOut.access(), later.access()))
+                .with(later.signInCode().equals(standing.signInCode()) ? standing.signInCode() : Optional.empty())
+                .withSubscriptions(standing.subscriptions().stream()
+                        .filter(each -> later.subscriptions().stream()
+                                .anyMatch(kept -> kept.keys().equals(each.keys())))
+                        .toList());
+    }
+
+    private AccountAccess limitedTo(AccountAccess access, AccountAccess later) {
+        if (!has(Behaviour.INDIVIDUAL_REVOCATION) || access.equals(later)) {
+            return access;
+        }
+        AccountAccess limited =
+                access.withCalendarRenewals(Math.max(access.calendarRenewals(), later.calendarRenewals()));
+        for (Instant signIn : later.endedSessions().signIns()) {
+            limited = limited.withEndedSession(signIn, now);
+        }
+        return has(Behaviour.SESSION_REVOCATION)
+                ? limited.with(limitedTo(access.security(), later.security()))
+                : limited;
+    }
+
+    /** Merges in what was recorded after the backup: ended sessions, used codes, keys and their origins. */
+    private AccountSecurity limitedTo(AccountSecurity security, AccountSecurity later) {
+        return security.with(security.revokedSessions().merge(later.revokedSessions(), now))
+                .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())
+                        .distinct()
+                        .toList())
+                .withKnownToAdministrator(security.knownToAdministrator() || later.knownToAdministrator())
+                .withSecondFactor(security.secondFactor()
+                        .map(factor -> later.secondFactor()
+                                .filter(same -> same.seed().equals(factor.seed()))
+                                .orElse(factor)));
+    }
+
+    private boolean isWithdrawn(WebhookRecord webhook) {
+        return withdrawsAll
+                || newerStates.stream()
+                        .anyMatch(state -> state.webhooks().stream()
+                                .noneMatch(each -> each.getSecret().equals(webhook.getSecret())));
+    }
+
+    private boolean hasChangedAccess(User later) {
+        User user = backup.users().get(later.number());
+        return user != null
+                && (!user.passwordHash().equals(later.passwordHash())
+                        || !user.rights().equals(later.rights())
+                        || !user.security()
+                                .secondFactor()
+                                .map(SecondFactor::seed)
+                                .equals(later.security().secondFactor().map(SecondFactor::seed))
+                        || user.details().isBlocked() != later.details().isBlocked());
+    }
+
+    private boolean has(Behaviour behaviour) {
+        return backup.applied().level().has(behaviour);
+    }
+
+    private Stream<User> newerUsers() {
+        return newerStates.stream()
+                .flatMap(state -> state.users().values().stream())
+                .filter(user -> !user.isErased());
+    }
+
+    /** Returns the student IDs, starting with programs and staff, which need attention first. */
+    private static List<String> studentIds(Stream<User> users) {
+        return users.sorted(Comparator.comparing(User::canExpire))
+                .map(User::studentId)
+                .distinct()
+                .toList();
+    }
+}

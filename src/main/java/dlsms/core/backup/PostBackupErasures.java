@@ -1,0 +1,118 @@
+package dlsms.core.backup;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.model.User;
+import dlsms.core.model.value.UserId;
+import dlsms.core.storage.AppliedRecords;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.FolderFiles;
+import dlsms.core.storage.FolderLock;
+import dlsms.core.storage.FolderVerification;
+import dlsms.core.storage.LiveFolder;
+import dlsms.core.storage.RocksFolder;
+import dlsms.core.storage.StoppedNodeSummary;
+import dlsms.engine.node.DiskException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the accounts that were erased after a backup was made, using a newer data folder of the same cluster. A file in
+ * the restored folder lists their ids until the new cluster has erased them again.
+ */
+public final class PostBackupErasures {
+
+    private static final String PENDING_FILE = "erase-again";
+
+    private final int lastUserNumber;
+    private final SortedSet<Integer> unerased;
+
+    private PostBackupErasures(int lastUserNumber, SortedSet<Integer> unerased) {
+        this.lastUserNumber = lastUserNumber;
+        this.unerased = unerased;
+    }
+
+    /**
+     * Reads the folder of a stopped node. Returns empty if the folder has no data, belongs to another cluster, or is
+     * older than the backup. A restored or recovered cluster counts as another cluster, because it may lack accounts
+     * that were never erased.
+     *
+     * @throws dlsms.core.storage.DataFolderLockedException if a node is running there
+     * @throws CorruptDataException if the folder can't be read
+     */
+    public static Optional<PostBackupErasures> find(Path dataDir, BackupInfo backup) {
+        if (!LiveFolder.hasData(dataDir)) {
+            return Optional.empty();
+        }
+        return readFolder(dataDir, folder -> {
+            AppliedState applied = AppliedRecords.read(folder);
+            boolean isSameCluster = StoppedNodeSummary.cluster(folder)
+                    .filter(cluster -> cluster.getClusterId().equals(backup.clusterId()))
+                    .isPresent();
+            return isSameCluster && applied.position().index() >= backup.base().index()
+                    ? Optional.of(new PostBackupErasures(applied.lastIds().user(), unerased(folder)))
+                    : Optional.empty();
+        });
+    }
+
+    /** Reads from the folder of a stopped node without changing it. */
+    static <R> R readFolder(Path dataDir, Function<RocksFolder, R> query) {
+        return FolderLock.withLock(dataDir, () -> {
+            Path infoLogFolder = FolderVerification.createInfoLogFolder();
+            try (RocksFolder folder =
+                    RocksFolder.readOnly(LiveFolder.inspect(dataDir).live(), infoLogFolder)) {
+                return query.apply(folder);
+            } finally {
+                FolderFiles.delete(infoLogFolder);
+            }
+        });
+    }
+
+    private static SortedSet<Integer> unerased(RocksFolder folder) {
+        return CredentialState.users(folder).values().stream()
+                .filter(user -> !user.isErased())
+                .map(User::number)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Writes the list of accounts that must be erased again to a restored folder, and returns the number of accounts.
+     */
+    public int writePending(Path restored) {
+        List<String> numbers = readFolder(restored, PostBackupErasures::unerased).stream()
+                .filter(number -> number <= lastUserNumber && !unerased.contains(number))
+                .map(Object::toString)
+                .toList();
+        if (!numbers.isEmpty()) {
+            Path file = restored.resolve(PENDING_FILE);
+            FolderFiles.move(FolderFiles.writeTemporary(file, String.join("\n", numbers) + "\n"), file);
+            FolderFiles.syncFolder(restored);
+        }
+        return numbers.size();
+    }
+
+    /** Returns the accounts that the cluster must still erase again. */
+    public static List<UserId> pending(Path dataDir) {
+        try {
+            return Files.readAllLines(dataDir.resolve(PENDING_FILE)).stream()
+                    .map(line -> new UserId(Integer.parseInt(line)))
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException | NumberFormatException e) {
+            throw new DiskException(dataDir.resolve(PENDING_FILE) + " can't be read: " + e, e);
+        }
+    }
+
+    /** Deletes the list of accounts to erase again. */
+    public static void clearPending(Path dataDir) {
+        FolderFiles.discard(dataDir.resolve(PENDING_FILE));
+    }
+}

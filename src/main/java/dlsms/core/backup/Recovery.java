@@ -1,0 +1,153 @@
+package dlsms.core.backup;
+
+import dlsms.core.storage.AppliedRecords;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.ColumnFamily;
+import dlsms.core.storage.FolderFiles;
+import dlsms.core.storage.FolderLock;
+import dlsms.core.storage.LiveFolder;
+import dlsms.core.storage.MetaKey;
+import dlsms.core.storage.MetaRecords;
+import dlsms.core.storage.NodeMetadata;
+import dlsms.core.storage.RocksBatch;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksFolder;
+import dlsms.core.storage.RocksOptions;
+import dlsms.core.storage.RocksSnapshots;
+import dlsms.core.storage.SnapshotChunk;
+import dlsms.core.storage.StoppedNodeSummary;
+import dlsms.core.storage.WrongDataFolderException;
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.command.ClusterRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Recovers a cluster after most of its nodes were lost: the surviving nodes continue as a new cluster with their own
+ * disks. The lost nodes may still be running, so the new cluster has another id, and the two ignore each other. See
+ * docs/contributing/raft.md.
+ */
+public final class Recovery {
+
+    private static final String COPY_FOLDER = "recovery.new"; // a node deletes files ending in ".new" at startup
+
+    private Recovery() {}
+
+    /**
+     * Makes this node the only voter of the new cluster. Its whole log counts as committed. The new database is built
+     * alongside the old one and replaces it at the end, so after a crash the folder has either the old or the new data.
+     *
+     * @param expected contents that the folder must still have
+     * @param cluster id of the new cluster
+     * @param members members of the new cluster
+     * @param applier applies the whole log to the state in a copy of the database
+     * @return the new cluster's applied state, which skips the ids and indexes that lost nodes may have used
+     * @throws WrongDataFolderException if the folder's contents have changed
+     */
+    public static AppliedState recoverAsLeader(
+            Path dataDir,
+            StoppedNodeSummary expected,
+            String cluster,
+            Membership members,
+            Consumer<RocksDatabase> applier) {
+        return FolderLock.withLock(dataDir, () -> {
+            LiveFolder folders = LiveFolder.inspect(dataDir);
+            requireSame(dataDir, expected, StoppedNodeSummary.read(folders));
+            Path copy = dataDir.resolve(COPY_FOLDER);
+            FolderFiles.delete(copy);
+            FolderFiles.discard(folders.staged());
+            copy(folders.live(), copy.resolve("db"));
+            AppliedState applied;
+            try (var database = new RocksDatabase(copy, new NodeId(expected.node()))) {
+                applier.accept(database);
+                applied = stage(folders.staged(), database, cluster, members);
+            }
+            folders.switchOver();
+            folders.deleteLeftovers();
+            return applied;
+        });
+    }
+
+    private static void requireSame(Path dataDir, StoppedNodeSummary expected, StoppedNodeSummary found) {
+        if (!found.equals(expected)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile: its log ends at "
+                    + found.last() + " now, not at " + expected.last());
+        }
+    }
+
+    // Copies a database. RocksDB's table files never change once they are written, so they are hard-linked.
+    private static void copy(Path from, Path to) {
+        try {
+            Files.createDirectories(to);
+            for (Path file : FolderFiles.list(from)) {
+                Path target = to.resolve(file.getFileName());
+                if (file.toString().endsWith(".sst")) {
+                    Files.createLink(target, file);
+                } else {
+                    Files.copy(file, target);
+                }
+            }
+        } catch (IOException e) {
+            throw new DiskException(from + " can't be copied: " + e, e);
+        }
+    }
+
+    private static AppliedState stage(Path folder, RocksDatabase database, String cluster, Membership members) {
+        try (SnapshotReader reader = new RocksSnapshots(database).open();
+                RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
+            var successor = new NewClusterDatabase(staged);
+            long number = 0;
+            for (Optional<byte[]> chunk = reader.chunk(0); chunk.isPresent(); chunk = reader.chunk(number)) {
+                successor.addChunk(SnapshotChunk.decode(chunk.get()));
+                number += 1;
+            }
+            ClusterRecord before =
+                    database.withFolder(StoppedNodeSummary::cluster).orElseThrow();
+            LogBase base = successor.finish(reader.meta().base(), withClusterId(before, cluster));
+            HardState stored = database.get(ColumnFamily.META, MetaKey.HARD_STATE)
+                    .map(MetaRecords::decodeHardState)
+                    .orElse(HardState.INITIAL);
+            new NodeMetadata(
+                            Optional.of(database.ownerName()),
+                            database.disk(),
+                            new HardState(stored.term() + 1, Optional.empty()),
+                            base,
+                            new MembershipAt(base.index(), members))
+                    .writeTo(staged);
+            staged.flush();
+            return AppliedRecords.read(staged);
+        }
+    }
+
+    /**
+     * Lets this node join the new cluster, whose leader will send it the whole state. Until then it keeps its data. It
+     * can't lead with its own log, because the members in that log belong to the old cluster.
+     */
+    public static void recoverAsFollower(Path dataDir, StoppedNodeSummary expected, String cluster) {
+        try (var database = new RocksDatabase(dataDir, new NodeId(expected.node()))) {
+            ClusterRecord before = database.withFolder(StoppedNodeSummary::cluster)
+                    .filter(record -> expected.cluster().equals(Optional.of(record.getClusterId())))
+                    .orElseThrow(
+                            () -> new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile"));
+            RocksBatch batch = database.batch();
+            batch.put(ColumnFamily.META, MetaKey.CLUSTER, withClusterId(before, cluster));
+            database.writeSynced(batch);
+        }
+    }
+
+    private static ClusterRecord withClusterId(ClusterRecord before, String cluster) {
+        return before.toBuilder()
+                .addFormerClusterIds(before.getClusterId())
+                .setClusterId(cluster)
+                .build();
+    }
+}

@@ -1,0 +1,210 @@
+package dlsms.core.backup;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.ValueCodec;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.storage.AppliedRecords;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.FolderFiles;
+import dlsms.core.storage.FolderLock;
+import dlsms.core.storage.LiveFolder;
+import dlsms.core.storage.NodeMetadata;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksFolder;
+import dlsms.core.storage.RocksOptions;
+import dlsms.core.storage.WrongDataFolderException;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.PredecessorRecord;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * Creates a data folder from a backup: the first node of a new cluster with the old cluster's state. The new cluster
+ * gets a new id, because the old cluster may still be running, and a new secret for signing. The old secret is kept
+ * to verify the keys of the accounts in the backup.
+ *
+ * <p>Whatever the old cluster did after the backup is lost, but its ids are not reused; see {@link NewClusterDatabase}.
+ */
+public final class Restore {
+
+    private static final int SECRET_BYTES = 32;
+
+    /** The maximum number of earlier secrets that a cluster keeps. */
+    static final int PREDECESSORS_MAX = 100;
+
+    private Restore() {}
+
+    /**
+     * The node to create.
+     *
+     * @param address address of its peer port, {@code HOST:PORT}; empty for a cluster of one node
+     * @param overwrite whether existing data in the folder may be replaced
+     */
+    public record Target(Path dataDir, NodeId self, String address, boolean overwrite) {}
+
+    /**
+     * What happens to the old cluster's keys.
+     *
+     * @param withdrawAll whether all of them are withdrawn
+     * @param newerFolders the data folders that may record later withdrawals; unreadable or unrelated ones are ignored
+     */
+    public record KeyOptions(boolean withdrawAll, List<Path> newerFolders) {}
+
+    /**
+     * The access that changes in a restore. Accounts are given by their student IDs.
+     *
+     * @param isComplete whether a newer state of the same cluster was available; if not, the lists may lack entries
+     * @param withdrawn the accounts of which keys were withdrawn
+     * @param missing the accounts that were created after the backup
+     * @param reverted the accounts whose password, second factor, rights or block changed after the backup
+     * @param webhooks the names of the webhooks that were disabled
+     */
+    public record AccessChanges(
+            boolean isComplete,
+            List<String> withdrawn,
+            List<String> missing,
+            List<String> reverted,
+            List<String> webhooks) {}
+
+    /**
+     * The result of a restore.
+     *
+     * @param backup description of the backup
+     * @param cluster id of the new cluster
+     * @param disk the folder's new disk id
+     * @param applied the new cluster's applied state, which skips the ids and indexes that the old cluster may have
+     *     used
+     */
+    public record Summary(
+            BackupInfo backup, String cluster, long disk, AppliedState applied, AccessChanges accessChanges) {
+
+        public Summary(BackupInfo backup, String cluster, long disk, AppliedState applied) {
+            this(backup, cluster, disk, applied, new AccessChanges(false, List.of(), List.of(), List.of(), List.of()));
+        }
+    }
+
+    /**
+     * Restores the backup into a separate database, and makes it live only after full verification. A crash therefore
+     * leaves either the old or the new data.
+     *
+     * @throws WrongDataFolderException if there is data that may not be replaced
+     * @throws dlsms.core.storage.DataFolderLockedException if a node is running there
+     * @throws CorruptDataException if the backup is damaged
+     * @throws DiskException if the disk can't be written or the backup can't be read
+     */
+    public static Summary into(Target target, InputStream backup) {
+        return into(target, backup, new KeyOptions(false, List.of()));
+    }
+
+    /** Like {@link #into(Target, InputStream)}, but also withdraws keys. */
+    public static Summary into(Target target, InputStream backup, KeyOptions keyOptions) {
+        List<CredentialState> newer = keyOptions.newerFolders().stream()
+                .map(Restore::credentials)
+                .flatMap(Optional::stream)
+                .toList();
+        return FolderLock.withLock(
+                target.dataDir(),
+                () -> replace(target, folder -> stage(folder, target, backup, newer, keyOptions.withdrawAll())));
+    }
+
+    private static Optional<CredentialState> credentials(Path dataDir) {
+        try {
+            return Optional.of(dataDir)
+                    .filter(LiveFolder::hasData)
+                    .map(folder -> PostBackupErasures.readFolder(folder, CredentialState::read));
+        } catch (RuntimeException e) {
+            return Optional.empty(); // corruption is a common reason for a restore
+        }
+    }
+
+    private static Summary replace(Target target, Function<Path, Summary> staging) {
+        Path dataDir = target.dataDir();
+        if (!target.overwrite() && LiveFolder.hasData(dataDir)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " holds data already");
+        }
+        LiveFolder folders = LiveFolder.forReplacing(dataDir);
+        FolderFiles.discard(folders.staged());
+        try {
+            Summary summary = staging.apply(folders.staged());
+            PostBackupErasures.clearPending(dataDir); // the listed ids may refer to other people in this backup
+            folders.switchOver();
+            folders.deleteLeftovers();
+            return summary;
+        } catch (CorruptDataException e) {
+            FolderFiles.discard(folders.staged());
+            throw e;
+        }
+    }
+
+    private static Summary stage(
+            Path folder, Target target, InputStream backup, List<CredentialState> newer, boolean renew) {
+        var reader = new BackupReader(backup);
+        BackupInfo info = reader.info();
+        try (RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
+            var successor = new NewClusterDatabase(staged);
+            reader.read(successor::addChunk);
+            CredentialState old = CredentialState.read(staged);
+            Instant now = Instant.now();
+            ClusterRecord cluster = newClusterRecord(old, renew, now);
+            LogBase base = successor.finish(info.base(), cluster);
+            List<CredentialState> descendants =
+                    newer.stream().filter(state -> state.descendsFrom(old)).toList();
+            AccessChanges accessChanges = new KeyWithdrawals(old, descendants, renew, now).writeTo(staged);
+            long disk = RocksDatabase.newDiskId();
+            metadata(target, base, disk).writeTo(staged);
+            staged.flush();
+            return new Summary(info, cluster.getClusterId(), disk, AppliedRecords.read(staged), accessChanges);
+        }
+    }
+
+    private static ClusterRecord newClusterRecord(CredentialState old, boolean renew, Instant now) {
+        var cluster = ClusterRecord.newBuilder()
+                .setClusterId(UUID.randomUUID().toString())
+                .setTokenSecret(ByteString.copyFrom(newSecret()))
+                .setFirstClusterId(ValueCodec.decode(old.cluster()).firstId());
+        // A backup of level 0 has no keys, and can't record that later ones were withdrawn.
+        if (renew || !old.applied().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
+            return cluster.build();
+        }
+        cluster.addAllPredecessors(old.cluster().getPredecessorsList())
+                .addPredecessors(PredecessorRecord.newBuilder()
+                        .setTokenSecret(old.cluster().getTokenSecret())
+                        .setLastUserId(old.applied().lastIds().user())
+                        .setRestored(Micros.of(now))
+                        .setIndex(old.applied().position().index()));
+        if (cluster.getPredecessorsCount() > PREDECESSORS_MAX) {
+            cluster.removePredecessors(1); // push subscriptions depend on the first
+        }
+        return cluster.build();
+    }
+
+    private static byte[] newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return secret;
+    }
+
+    private static NodeMetadata metadata(Target target, LogBase base, long disk) {
+        var self = new Member(target.self(), target.address(), Member.Role.VOTER, disk);
+        return new NodeMetadata(
+                Optional.of(target.self().value()),
+                disk,
+                new HardState(base.position().term(), Optional.empty()),
+                base,
+                new MembershipAt(base.index(), new Membership(List.of(self))));
+    }
+}

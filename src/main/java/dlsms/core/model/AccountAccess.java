@@ -1,0 +1,152 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The access that an account gives beyond its {@code Role}.
+ *
+ * @param rightsBlocked true if a block also withholds the account's rights. Blocks from below level 3 don't
+ * @param calendarRenewals increases whenever the address of the user's calendar is renewed; needs level 3
+ * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
+ * @param emailChanges how often an email address was replaced or removed since level 3
+ * @param endedSessions empty below level 3
+ * @param terms empty if the user has never accepted terms of use, and below level 3
+ * @param emailUntrusted whether the user set their address without their password, so that it can't reset the password
+ */
+public record AccountAccess(
+        Assignment assignment,
+        boolean rightsBlocked,
+        int calendarRenewals,
+        int idChanges,
+        int emailChanges,
+        EndedSessions endedSessions,
+        Optional<TermsOfUse.Acceptance> terms,
+        boolean emailUntrusted,
+        AccountSecurity security) {
+
+    public static final AccountAccess NONE = new AccountAccess(
+            Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false, AccountSecurity.NONE);
+
+    private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
+
+    /** Creates access with {@link AccountSecurity#NONE}. */
+    public AccountAccess(
+            Assignment assignment,
+            boolean rightsBlocked,
+            int calendarRenewals,
+            int idChanges,
+            int emailChanges,
+            EndedSessions endedSessions,
+            Optional<TermsOfUse.Acceptance> terms,
+            boolean emailUntrusted) {
+        this(
+                assignment,
+                rightsBlocked,
+                calendarRenewals,
+                idChanges,
+                emailChanges,
+                endedSessions,
+                terms,
+                emailUntrusted,
+                AccountSecurity.NONE);
+    }
+
+    public AccountAccess with(Assignment next) {
+        return copyWith(copy -> copy.assignment = next);
+    }
+
+    public AccountAccess withRightsBlocked(boolean next) {
+        return copyWith(copy -> copy.rightsBlocked = next);
+    }
+
+    /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
+    public AccountAccess withRenewedCalendar(Instant now) {
+        int seconds = Math.clamp(now.getEpochSecond() - RENEWALS_EPOCH.getEpochSecond(), 0, Integer.MAX_VALUE);
+        return withCalendarRenewals(Math.max(calendarRenewals + 1, seconds));
+    }
+
+    public AccountAccess withCalendarRenewals(int next) {
+        return copyWith(copy -> copy.calendarRenewals = next);
+    }
+
+    public AccountAccess withIdentifierChanges(boolean idChanged, boolean emailChanged) {
+        return copyWith(copy -> {
+            copy.idChanges = idChanges + (idChanged ? 1 : 0);
+            copy.emailChanges = emailChanges + (emailChanged ? 1 : 0);
+        });
+    }
+
+    public AccountAccess withEndedSession(Instant signIn, Instant now) {
+        return copyWith(copy -> copy.endedSessions = endedSessions.with(signIn, now));
+    }
+
+    public AccountAccess with(TermsOfUse.Acceptance next) {
+        return copyWith(copy -> copy.terms = Optional.of(next));
+    }
+
+    public AccountAccess withEmailUntrusted(boolean next) {
+        return copyWith(copy -> copy.emailUntrusted = next);
+    }
+
+    public AccountAccess with(AccountSecurity next) {
+        return copyWith(copy -> copy.security = next);
+    }
+
+    private AccountAccess copyWith(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new AccountAccess(
+                copy.assignment,
+                copy.rightsBlocked,
+                copy.calendarRenewals,
+                copy.idChanges,
+                copy.emailChanges,
+                copy.endedSessions,
+                copy.terms,
+                copy.emailUntrusted,
+                copy.security);
+    }
+
+    /** A mutable copy, so that each method names only the fields that it changes. */
+    private final class Copy {
+        Assignment assignment = assignment();
+        boolean rightsBlocked = rightsBlocked();
+        int calendarRenewals = calendarRenewals();
+        int idChanges = idChanges();
+        int emailChanges = emailChanges();
+        EndedSessions endedSessions = endedSessions();
+        Optional<TermsOfUse.Acceptance> terms = terms();
+        boolean emailUntrusted = emailUntrusted();
+        AccountSecurity security = security();
+    }
+
+    /** Hashes only the fields that are set, because older releases must compute the same hash. */
+    public void hashInto(StableHash hash) {
+        assignment.branches().forEach(hash::add);
+        if (assignment.needsStaffRoles()) {
+            hash.add(assignment.role().name()).add(assignment.everywhere());
+        }
+        if (rightsBlocked) {
+            hash.add("rights blocked");
+        }
+        if (calendarRenewals > 0) {
+            hash.add("calendar").add(calendarRenewals);
+        }
+        if (idChanges > 0 || emailChanges > 0) {
+            hash.add("identifiers").add(idChanges).add(emailChanges);
+        }
+        endedSessions.signIns().forEach(signIn -> hash.add("ended session").add(Micros.of(signIn)));
+        terms.ifPresent(accepted -> hash.add("terms").add(accepted.version()).add(Micros.of(accepted.time())));
+        terms.flatMap(TermsOfUse.Acceptance::translation)
+                .ifPresent(tag -> hash.add("terms language").add(tag));
+        if (emailUntrusted) {
+            hash.add("email untrusted");
+        }
+        security.hashInto(hash);
+    }
+}

@@ -1,0 +1,231 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.OneTimeCode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The changeable details of an account: profile, restrictions, rights and sign-in data.
+ *
+ * @param flags the flags that are set, in declaration order
+ * @param noShows the start times of the no-shows that still count
+ * @param pausedUntil the end of a suspension for too many no-shows
+ * @param signInCode a one-time code with which the user can set a password
+ * @param signedOutTime tokens issued before this time are invalid
+ * @param identities the user's identity at each of the university's sign-in services
+ * @param subscriptions the browsers that receive push notifications, oldest first
+ */
+public record AccountDetails(
+        Profile profile,
+        List<AccountFlag> flags,
+        List<Instant> noShows,
+        Optional<Instant> pausedUntil,
+        Optional<OneTimeCode> signInCode,
+        Optional<Instant> signedOutTime,
+        AccountAccess access,
+        AccountHistory history,
+        List<ExternalIdentity> identities,
+        List<PushSubscription> subscriptions) {
+
+    /** The maximum number of identities per account. Older identities are probably from obsolete sign-in services. */
+    private static final int IDENTITIES_MAX = 4;
+
+    /** The maximum number of browsers that receive a user's push notifications. */
+    public static final int SUBSCRIPTIONS_MAX = 10;
+
+    public static final AccountDetails NEW = new AccountDetails(
+            Profile.EMPTY,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            AccountAccess.NONE,
+            AccountHistory.NONE,
+            List.of(),
+            List.of());
+
+    public AccountDetails {
+        flags = List.copyOf(flags);
+        noShows = List.copyOf(noShows);
+        identities = List.copyOf(identities);
+        subscriptions = List.copyOf(subscriptions);
+    }
+
+    /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
+    public String group() {
+        return profile.get(ProfileField.GROUP);
+    }
+
+    /** Returns the library card number, or an empty string if it is unknown. */
+    public String card() {
+        return profile.get(ProfileField.CARD);
+    }
+
+    public boolean has(AccountFlag flag) {
+        return flags.contains(flag);
+    }
+
+    public boolean isBlocked() {
+        return has(AccountFlag.BLOCKED);
+    }
+
+    /** Returns the penalties of each branch and area, areas first, followed by those of the whole library. */
+    public List<Penalties> penalties() {
+        var general = new Penalties(Scope.ALL, noShows, pausedUntil, history.pauses(), history.suspensionCauses());
+        return Stream.concat(history.localPenalties().reversed().stream(), Stream.of(general))
+                .toList();
+    }
+
+    /** Returns the penalties of exactly this place. */
+    public Penalties penalties(Scope place) {
+        return penalties().stream()
+                .filter(each -> each.place().equals(place))
+                .findFirst()
+                .orElse(Penalties.none(place));
+    }
+
+    /** Returns the start times of the no-shows that still count, in any place. */
+    public List<Instant> allNoShows() {
+        return penalties().reversed().stream()
+                .flatMap(each -> each.noShows().stream())
+                .toList();
+    }
+
+    /** Replaces the penalties of one place. */
+    public AccountDetails with(Penalties next) {
+        return next.isLocal()
+                ? with(history.with(next))
+                : with(next.noShows(), next.pausedUntil())
+                        .with(history.withPauses(next.pauses(), next.suspensionCauses()));
+    }
+
+    /** Returns a copy with the given no-shows and suspension end time. */
+    public AccountDetails with(List<Instant> counted, Optional<Instant> suspensionEnd) {
+        return new AccountDetails(
+                profile,
+                flags,
+                counted,
+                suspensionEnd,
+                signInCode,
+                signedOutTime,
+                access,
+                history,
+                identities,
+                subscriptions);
+    }
+
+    public AccountDetails with(Optional<OneTimeCode> next) {
+        return new AccountDetails(
+                profile, flags, noShows, pausedUntil, next, signedOutTime, access, history, identities, subscriptions);
+    }
+
+    /**
+     * Signs the user out everywhere. Also removes all push subscriptions, as someone else may now use those browsers.
+     */
+    public AccountDetails signedOutAt(Instant moment) {
+        return new AccountDetails(
+                profile,
+                flags,
+                noShows,
+                pausedUntil,
+                signInCode,
+                Optional.of(moment),
+                access.with(access.security().signedOut()),
+                history,
+                identities,
+                List.of());
+    }
+
+    /** Like {@link #signedOutAt}, but always later than the last sign-out, even if the clock was set back. */
+    public AccountDetails signedOutMonotonically(Instant now) {
+        return signedOutAt(signedOutTime
+                .filter(last -> !now.isAfter(last))
+                .map(last -> last.plus(1, ChronoUnit.MICROS))
+                .orElse(now));
+    }
+
+    public AccountDetails with(AccountAccess next) {
+        return new AccountDetails(
+                profile,
+                flags,
+                noShows,
+                pausedUntil,
+                signInCode,
+                signedOutTime,
+                next,
+                history,
+                identities,
+                subscriptions);
+    }
+
+    public AccountDetails with(AccountHistory next) {
+        return new AccountDetails(
+                profile,
+                flags,
+                noShows,
+                pausedUntil,
+                signInCode,
+                signedOutTime,
+                access,
+                next,
+                identities,
+                subscriptions);
+    }
+
+    /** Adds an identity. Beyond {@link #IDENTITIES_MAX} the oldest one is dropped. */
+    public AccountDetails with(ExternalIdentity identity) {
+        return withIdentities(Stream.concat(
+                        identities.stream().skip(Math.max(0, identities.size() + 1 - IDENTITIES_MAX)),
+                        Stream.of(identity))
+                .toList());
+    }
+
+    private AccountDetails withIdentities(List<ExternalIdentity> next) {
+        return new AccountDetails(
+                profile, flags, noShows, pausedUntil, signInCode, signedOutTime, access, history, next, subscriptions);
+    }
+
+    /** Adds a push subscription or replaces its keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
+    public AccountDetails with(PushSubscription subscription) {
+        List<PushSubscription> others = subscriptions.stream()
+                .filter(each -> !each.endpoint().equals(subscription.endpoint()))
+                .toList();
+        return withSubscriptions(Stream.concat(
+                        others.stream().skip(Math.max(0, others.size() + 1 - SUBSCRIPTIONS_MAX)),
+                        Stream.of(subscription))
+                .toList());
+    }
+
+    public AccountDetails withSubscriptions(List<PushSubscription> next) {
+        return new AccountDetails(
+                profile, flags, noShows, pausedUntil, signInCode, signedOutTime, access, history, identities, next);
+    }
+
+    /**
+     * Marks the email address as undeliverable.
+     *
+     * @param moment the time of the bounce, or empty to clear the mark
+     */
+    public AccountDetails withBounce(Optional<Instant> moment) {
+        return with(profile.withBounce(moment));
+    }
+
+    public AccountDetails with(Profile next) {
+        return new AccountDetails(
+                next,
+                flags,
+                noShows,
+                pausedUntil,
+                signInCode,
+                signedOutTime,
+                access,
+                history,
+                identities,
+                subscriptions);
+    }
+}

@@ -1,0 +1,258 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The facts from a user's past that the rules need, other than no-shows.
+ *
+ * @param uses the usage counted in the most recent periods, ordered by kind of period and then by time
+ * @param pauses the suspensions of the last year; recorded only if repeated suspensions get longer
+ * @param suspensionCauses the no-shows that caused the latest suspension, so that a late proof of presence can lift it
+ * @param passage the most recent relevant passage through a gate
+ * @param localPenalties the penalties that apply only to a branch or area, ordered by place
+ * @param charges the charges, oldest first
+ * @param problemReports when the user last reported seats as occupied or broken, oldest first; needs level 4
+ * @param missedMeetings the latest meetings that were released although the user had confirmed them; needs level 4
+ */
+public record AccountHistory(
+        List<PeriodUsage> uses,
+        List<Slot> pauses,
+        List<Instant> suspensionCauses,
+        Optional<Passage> passage,
+        AccountLifecycle lifecycle,
+        List<Penalties> localPenalties,
+        List<QuotaCharge> charges,
+        DrawPriority drawPriority,
+        List<Instant> problemReports,
+        List<MissedMeeting> missedMeetings) {
+
+    public static final AccountHistory NONE = new AccountHistory(
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            AccountLifecycle.UNKNOWN,
+            List.of(),
+            List.of(),
+            DrawPriority.NONE,
+            List.of(),
+            List.of());
+
+    /**
+     * The maximum number of terms tracked. Terms can overlap, because branches and areas may start them on different
+     * days.
+     */
+    private static final int TERMS_MAX = 4;
+
+    private static final int MISSED_MEETINGS_MAX = 4;
+
+    /** A room that the user had confirmed as a guest. Past reservations can otherwise be found only by their host. */
+    public record MissedMeeting(ReservationId id, Instant end) {}
+
+    public AccountHistory {
+        uses = List.copyOf(uses);
+        pauses = List.copyOf(pauses);
+        suspensionCauses = List.copyOf(suspensionCauses);
+        localPenalties = List.copyOf(localPenalties);
+        charges = List.copyOf(charges);
+        problemReports = List.copyOf(problemReports);
+        missedMeetings = List.copyOf(missedMeetings);
+    }
+
+    /** Creates a history without the facts that need level 4. */
+    public AccountHistory(
+            List<PeriodUsage> uses,
+            List<Slot> pauses,
+            List<Instant> suspensionCauses,
+            Optional<Passage> passage,
+            AccountLifecycle lifecycle,
+            List<Penalties> localPenalties,
+            List<QuotaCharge> charges,
+            int drawLosses) {
+        this(
+                uses,
+                pauses,
+                suspensionCauses,
+                passage,
+                lifecycle,
+                localPenalties,
+                charges,
+                new DrawPriority(drawLosses, 0, List.of()),
+                List.of(),
+                List.of());
+    }
+
+    /** Returns the usage in the period whose first day is {@code first}. */
+    public Optional<PeriodUsage> use(QuotaPeriod period, LocalDate first) {
+        for (PeriodUsage each : uses) {
+            if (each.period() == period && each.firstDay().equals(first)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Stream<PeriodUsage> uses(QuotaPeriod period) {
+        return uses.stream().filter(each -> each.period() == period);
+    }
+
+    /** Returns a copy with the usage added to its period. The counts of earlier periods are dropped. */
+    public AccountHistory with(PeriodUsage added) {
+        var byFirst = new TreeMap<LocalDate, PeriodUsage>();
+        Stream.concat(uses(added.period()), Stream.of(added))
+                .forEach(each -> byFirst.merge(each.firstDay(), each, PeriodUsage::plus));
+        if (added.period() == QuotaPeriod.WEEK) {
+            // Weeks overlap if places begin them on different days.
+            byFirst.headMap(byFirst.lastKey().minusDays(6)).clear();
+        } else if (byFirst.size() > (added.period() == QuotaPeriod.TERM ? TERMS_MAX : 1)) {
+            byFirst.pollFirstEntry();
+        }
+        List<PeriodUsage> all = QuotaPeriod.ALL.stream()
+                .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
+                .toList();
+        return copyWith(copy -> copy.uses = all);
+    }
+
+    public AccountHistory withPauses(List<Slot> recent, List<Instant> causesOfLatest) {
+        return copyWith(copy -> {
+            copy.pauses = recent;
+            copy.suspensionCauses = causesOfLatest;
+        });
+    }
+
+    /** Replaces the penalties of a branch or area. */
+    AccountHistory with(Penalties local) {
+        List<Penalties> all = Stream.concat(
+                        localPenalties.stream().filter(each -> !each.place().equals(local.place())), Stream.of(local))
+                .filter(each -> !each.equals(Penalties.none(each.place())))
+                .sorted(Comparator.comparing(Penalties::place))
+                .toList();
+        return copyWith(copy -> copy.localPenalties = all);
+    }
+
+    public AccountHistory withCharges(List<QuotaCharge> next) {
+        return copyWith(copy -> copy.charges = next);
+    }
+
+    public AccountHistory with(DrawPriority next) {
+        return copyWith(copy -> copy.drawPriority = next);
+    }
+
+    /** Sets the value that {@link #drawLosses} returns. */
+    public AccountHistory withDrawLosses(int next) {
+        return with(new DrawPriority(next, 0, drawPriority.spent()));
+    }
+
+    public AccountHistory withProblemReports(List<Instant> next) {
+        return copyWith(copy -> copy.problemReports = next);
+    }
+
+    /** Adds a missed meeting, and forgets the oldest one if there are too many. */
+    public AccountHistory with(MissedMeeting missed) {
+        List<MissedMeeting> latest = Stream.concat(missedMeetings.stream(), Stream.of(missed))
+                .skip(Math.max(0, missedMeetings.size() + 1 - MISSED_MEETINGS_MAX))
+                .toList();
+        return copyWith(copy -> copy.missedMeetings = latest);
+    }
+
+    /** Returns the missed meetings that an arrival at this time may concern. */
+    public Stream<ReservationId> missedMeetingsAt(Instant arrival) {
+        return missedMeetings.stream()
+                .filter(each -> arrival.isBefore(each.end()))
+                .map(MissedMeeting::id);
+    }
+
+    /** Returns the number of daily draws lost since the last win. */
+    public int drawLosses() {
+        return drawPriority.total();
+    }
+
+    /** Returns a copy without suspensions, local no-shows, and charges for missed reservations. */
+    public AccountHistory withoutPenalties() {
+        return copyWith(copy -> {
+            copy.pauses = List.of();
+            copy.suspensionCauses = List.of();
+            copy.localPenalties = List.of();
+            copy.charges = charges.stream().filter(QuotaCharge::asGuest).toList();
+        });
+    }
+
+    public AccountHistory with(Passage newest) {
+        return copyWith(copy -> copy.passage = Optional.of(newest));
+    }
+
+    AccountHistory with(AccountLifecycle next) {
+        return copyWith(copy -> copy.lifecycle = next);
+    }
+
+    private AccountHistory copyWith(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new AccountHistory(
+                copy.uses,
+                copy.pauses,
+                copy.suspensionCauses,
+                copy.passage,
+                copy.lifecycle,
+                copy.localPenalties,
+                copy.charges,
+                copy.drawPriority,
+                copy.problemReports,
+                copy.missedMeetings);
+    }
+
+    /** A mutable copy, so that each method names only the fields that it changes. */
+    private final class Copy {
+        List<PeriodUsage> uses = uses();
+        List<Slot> pauses = pauses();
+        List<Instant> suspensionCauses = suspensionCauses();
+        Optional<Passage> passage = passage();
+        AccountLifecycle lifecycle = lifecycle();
+        List<Penalties> localPenalties = localPenalties();
+        List<QuotaCharge> charges = charges();
+        DrawPriority drawPriority = drawPriority();
+        List<Instant> problemReports = problemReports();
+        List<MissedMeeting> missedMeetings = missedMeetings();
+    }
+
+    /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */
+    public void hashInto(StableHash hash) {
+        drawPriority.hashInto(hash);
+        problemReports.forEach(time -> hash.add("problem").add(Micros.of(time)));
+        missedMeetings.forEach(each -> hash.add("missed").add(each.id().value()).add(Micros.of(each.end())));
+        for (PeriodUsage use : uses) {
+            if (use.period() != QuotaPeriod.WEEK) {
+                hash.add(use.period().name());
+            }
+            hash.add(use.firstDay().toEpochDay());
+            hash.add(use.unattributed().minutes()).add(use.unattributed().reservations());
+            use.areas()
+                    .forEach((area, amount) -> hash.add(area.branch())
+                            .add(area.area())
+                            .add(amount.minutes())
+                            .add(amount.reservations()));
+        }
+        pauses.forEach(suspension ->
+                hash.add("pause").add(Micros.of(suspension.start())).add(Micros.of(suspension.end())));
+        suspensionCauses.forEach(start -> hash.add("paused for").add(Micros.of(start)));
+        passage.ifPresent(newest -> hash.add(newest.branch())
+                .add(Micros.of(newest.time()))
+                .add(newest.number())
+                .add(newest.entered()));
+        lifecycle.hashInto(hash);
+        localPenalties.forEach(each -> each.hashInto(hash));
+        charges.forEach(each -> each.hashInto(hash));
+    }
+}

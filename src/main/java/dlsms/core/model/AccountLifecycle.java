@@ -1,0 +1,36 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * When an account was last used, and when it ends.
+ *
+ * @param lastUsed the last recorded use. Use is recorded about once a month, and only if unused accounts expire
+ * @param expiresAt the announced end of the account, if any
+ * @param endedByStaff true if staff announced the end, false if the account ends because it is unused
+ */
+public record AccountLifecycle(Optional<Instant> lastUsed, Optional<Instant> expiresAt, boolean endedByStaff) {
+
+    public static final AccountLifecycle UNKNOWN = new AccountLifecycle(Optional.empty(), Optional.empty(), false);
+
+    public static AccountLifecycle usedAt(Instant moment) {
+        return new AccountLifecycle(Optional.of(moment), Optional.empty(), false);
+    }
+
+    public AccountLifecycle withExpiry(Instant moment, boolean byStaff) {
+        return new AccountLifecycle(lastUsed, Optional.of(moment), byStaff);
+    }
+
+    public AccountLifecycle withoutExpiry() {
+        return new AccountLifecycle(lastUsed, Optional.empty(), false);
+    }
+
+    /** Hashes only the fields that are set, because older releases lack them and must compute the same hash. */
+    void hashInto(StableHash hash) {
+        lastUsed.ifPresent(moment -> hash.add("used").add(Micros.of(moment)));
+        expiresAt.ifPresent(moment -> hash.add("ends").add(Micros.of(moment)).add(endedByStaff));
+    }
+}

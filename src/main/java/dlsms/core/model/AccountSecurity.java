@@ -1,0 +1,75 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is known about an account's credentials, from level 4 on.
+ *
+ * @param knownToAdministrator whether an administrator may know the password or hold a key
+ * @param renamedByAdministrator whether an administrator chose the ID, so that the university identity may be anybody's
+ * @param keys the keys of a program or device that were issued since it was last signed out, oldest first
+ */
+public record AccountSecurity(
+        RevokedSessions revokedSessions,
+        boolean knownToAdministrator,
+        boolean renamedByAdministrator,
+        List<IssuedKey> keys,
+        Optional<SecondFactor> secondFactor) {
+
+    public static final AccountSecurity NONE =
+            new AccountSecurity(RevokedSessions.NONE, false, false, List.of(), Optional.empty());
+
+    public AccountSecurity {
+        keys = List.copyOf(keys);
+    }
+
+    public AccountSecurity with(RevokedSessions next) {
+        return new AccountSecurity(next, knownToAdministrator, renamedByAdministrator, keys, secondFactor);
+    }
+
+    public AccountSecurity withKnownToAdministrator(boolean next) {
+        return new AccountSecurity(revokedSessions, next, renamedByAdministrator, keys, secondFactor);
+    }
+
+    public AccountSecurity withRenamedByAdministrator(boolean next) {
+        return new AccountSecurity(revokedSessions, knownToAdministrator, next, keys, secondFactor);
+    }
+
+    public AccountSecurity withKeys(List<IssuedKey> next) {
+        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, next, secondFactor);
+    }
+
+    public AccountSecurity withSecondFactor(Optional<SecondFactor> next) {
+        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, keys, next);
+    }
+
+    /** Forgets the sessions and keys, which a sign-out on all devices ends together. */
+    AccountSecurity signedOut() {
+        return with(RevokedSessions.NONE).withKeys(List.of());
+    }
+
+    /** Returns the keys that have not expired. */
+    public List<IssuedKey> validKeysAt(Instant now) {
+        return keys.stream().filter(key -> now.isBefore(key.expiresAt())).toList();
+    }
+
+    /** Hashes nothing if no field is set, because older releases must compute the same hash. */
+    void hashInto(StableHash hash) {
+        if (equals(NONE)) {
+            return;
+        }
+        revokedSessions.hashInto(hash.add("security").add(knownToAdministrator).add(renamedByAdministrator));
+        keys.forEach(key -> hash.add(key.kind())
+                .add(key.issuer().value())
+                .add(Micros.of(key.created()))
+                .add(Micros.of(key.expiresAt())));
+        secondFactor.ifPresent(factor -> hash.add(factor.seed())
+                .add(factor.lastStep())
+                .add(factor.failures())
+                .add(Micros.of(factor.lockedUntil())));
+    }
+}

@@ -1,0 +1,148 @@
+package dlsms.core.model;
+
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * An allocation of lockers, carrels or seats by lottery, for one loan period.
+ *
+ * @param period the days of the loans, as instants
+ * @param changes the changes that staff have made to the set of places, oldest first
+ * @param archived true once the deletion of the tickets has begun
+ */
+public record Allocation(
+        int number,
+        AllocationTerms terms,
+        Slot period,
+        Instant announced,
+        DrawProgress draw,
+        List<PlaceChange> changes,
+        Optional<Cancellation> cancelled,
+        boolean archived)
+        implements LoanRecord {
+
+    public Allocation {
+        changes = List.copyOf(changes);
+    }
+
+    /**
+     * Records that staff removed a place from the allocation or put it back.
+     *
+     * @param afterRound the number of rounds computed before the change
+     */
+    public record PlaceChange(Kind kind, int place, int afterRound, Instant time, String reason) {
+
+        /** The constant names are stored on disk and appear in the API. */
+        public enum Kind {
+            OUT_OF_ORDER,
+            TAKEN_OUT,
+            PUT_BACK
+        }
+    }
+
+    /** Records that staff cancelled the allocation. Loans that it has already granted continue. */
+    public record Cancellation(Instant time, String reason) {}
+
+    public boolean isDrawn() {
+        return draw.drawn().isPresent();
+    }
+
+    public boolean acceptsApplications(Instant now) {
+        return cancelled.isEmpty() && draw.freeze().isEmpty() && now.isBefore(terms.applyUntil());
+    }
+
+    /** Returns whether the allocation is neither cancelled nor over. */
+    public boolean isRunning(Instant now) {
+        return cancelled.isEmpty() && !archived && now.isBefore(period.end());
+    }
+
+    /** Returns whether an offer made now could be answered before the loan period ends. */
+    public boolean canMakeOffers(Instant now) {
+        return isRunning(now.plus(terms.answerTime()));
+    }
+
+    /**
+     * Returns whether the ticket list was frozen after the draw's public number was published, as can happen after a
+     * long outage. Such a draw would not be provably fair.
+     */
+    public boolean isFrozenAfter(PublicNumber source) {
+        return draw.freeze()
+                .filter(freeze -> !freeze.time().isBefore(source.time()))
+                .isPresent();
+    }
+
+    /**
+     * Returns whether the draw uses the substitute number at this time. Staff can never choose between the primary and
+     * the substitute number.
+     */
+    public boolean usesFallbackNumber(Instant moment) {
+        return terms.usesFallbackNumber(moment) || isFrozenAfter(terms.number());
+    }
+
+    public PublicNumber numberAt(Instant moment) {
+        return usesFallbackNumber(moment) ? terms.substitute() : terms.number();
+    }
+
+    /** Returns the values that staff have entered for the draw's currently applicable public number. */
+    public List<DrawProgress.Entry> entriesAt(Instant now) {
+        return draw.entries().stream()
+                .filter(entry -> terms.usesFallbackNumber(entry.time()) == terms.usesFallbackNumber(now))
+                .toList();
+    }
+
+    /** Returns the time after which nothing depends on the allocation. */
+    public Instant end() {
+        return cancelled.isPresent() && !isDrawn() ? cancelled.get().time() : period.end();
+    }
+
+    /** Returns why the place was removed from the allocation, or empty if it was not removed. */
+    public Optional<PlaceChange.Kind> removalReason(int place) {
+        return changes.reversed().stream()
+                .filter(change -> change.place() == place)
+                .findFirst()
+                .map(PlaceChange::kind)
+                .filter(kind -> kind != PlaceChange.Kind.PUT_BACK);
+    }
+
+    /** Returns the places that have been removed from the allocation. */
+    public SortedSet<Integer> removedPlaces() {
+        var out = new TreeSet<Integer>();
+        for (PlaceChange change : changes) {
+            if (change.kind() == PlaceChange.Kind.PUT_BACK) {
+                out.remove(change.place());
+            } else {
+                out.add(change.place());
+            }
+        }
+        return out;
+    }
+
+    /** Returns whether the place is set aside for this allocation. */
+    public boolean holdsPlace(int place, Instant now) {
+        return isRunning(now) && terms.hasPlace(place) && removalReason(place).isEmpty();
+    }
+
+    public Allocation with(DrawProgress next) {
+        return new Allocation(number, terms, period, announced, next, changes, cancelled, archived);
+    }
+
+    public Allocation with(PlaceChange change) {
+        List<PlaceChange> all =
+                Stream.concat(changes.stream(), Stream.of(change)).toList();
+        return new Allocation(number, terms, period, announced, draw, all, cancelled, archived);
+    }
+
+    public Allocation with(Cancellation cancellation) {
+        return new Allocation(number, terms, period, announced, draw, changes, Optional.of(cancellation), archived);
+    }
+
+    public Allocation asArchived() {
+        return new Allocation(number, terms, period, announced, draw, List.of(), cancelled, true);
+    }
+}

@@ -1,0 +1,113 @@
+package dlsms.core.model;
+
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.TypedText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The announced terms of an allocation. They cannot be changed after the announcement.
+ *
+ * @param places the numbers of the available places, in ascending order; all belong to the branch
+ * @param substitute the fallback public number, used if it is published before staff have entered {@code number}
+ * @param answerHours how long applicants have to accept an offer
+ * @param extensionDays the maximum length of a loan's single extension
+ */
+public record AllocationTerms(
+        String title,
+        String note,
+        String branch,
+        List<Integer> places,
+        RuleTerms.Days days,
+        Instant applyUntil,
+        Applicants applicants,
+        PublicNumber number,
+        PublicNumber substitute,
+        int answerHours,
+        int extensionDays) {
+
+    public AllocationTerms {
+        places = places.stream().distinct().sorted().toList();
+    }
+
+    /**
+     * Specifies who may apply, and the weight of their tickets.
+     *
+     * @param groups the groups that may apply; empty if everybody may
+     * @param unconfirmed true if accounts that the university has not confirmed may apply too
+     * @param weights the weight for each group; groups that are not listed have weight 1
+     */
+    public record Applicants(List<String> groups, boolean unconfirmed, SortedMap<String, Integer> weights) {
+
+        public Applicants {
+            groups = List.copyOf(groups);
+            weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
+        }
+
+        /** Returns the refusal if the user may not apply. */
+        public Optional<Outcome.Rejected> check(User user) {
+            if (user.isErased()
+                    || MachineAccountIds.isProgram(user.studentId())
+                    || MachineAccountIds.isScreen(user.studentId())) {
+                return Optional.of(Refusal.NOT_ALLOWED.rejected());
+            }
+            if (user.details().isBlocked()) {
+                return Optional.of(Refusal.BLOCKED.rejected());
+            }
+            if (!unconfirmed && user.details().identities().isEmpty()) {
+                return Optional.of(Refusal.ACCOUNT_NOT_CONFIRMED.rejected());
+            }
+            return groups.isEmpty()
+                            || groups.stream()
+                                    .anyMatch(group -> TypedText.areEquivalent(
+                                            user.details().group(), group))
+                    ? Optional.empty()
+                    : Optional.of(Refusal.ALLOCATION_FOR_GROUPS.rejected("groups", String.join(", ", groups)));
+        }
+
+        public int weightOf(String group) {
+            for (Map.Entry<String, Integer> weight : weights.entrySet()) {
+                if (TypedText.areEquivalent(group, weight.getKey())) {
+                    return weight.getValue();
+                }
+            }
+            return 1;
+        }
+    }
+
+    /** Returns a copy that uses the given spelling of the branch name. */
+    public AllocationTerms withBranch(String spelled) {
+        return new AllocationTerms(
+                title,
+                note,
+                spelled,
+                places,
+                days,
+                applyUntil,
+                applicants,
+                number,
+                substitute,
+                answerHours,
+                extensionDays);
+    }
+
+    public boolean hasPlace(int place) {
+        return Collections.binarySearch(places, place) >= 0;
+    }
+
+    public Duration answerTime() {
+        return Duration.ofHours(answerHours);
+    }
+
+    /** Returns whether the deadline for entering the first public number has passed. */
+    public boolean usesFallbackNumber(Instant moment) {
+        return !moment.isBefore(substitute.time());
+    }
+}

@@ -1,0 +1,124 @@
+package dlsms.core.model;
+
+import dlsms.core.hours.Calendar;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The booking rules that staff have set for one scope. Rules that are not set are inherited from the enclosing scope.
+ *
+ * @param since when each rule got its value; unknown for values that were set below level 2
+ */
+public record BookingRules(
+        int number,
+        Scope scope,
+        Map<BookingRule, Integer> values,
+        RuleTerms terms,
+        SortedMap<BookingRule, Instant> since)
+        implements PlaceRecord {
+
+    /** The empty set of rules. */
+    public static final BookingRules NONE = new BookingRules(0, Scope.ALL, new TreeMap<>());
+
+    public BookingRules {
+        values = RuleTerms.orderedCopy(values);
+        since = Collections.unmodifiableSortedMap(new TreeMap<>(since));
+    }
+
+    /** Creates rules that have only numeric values. */
+    public BookingRules(int number, Scope scope, SortedMap<BookingRule, Integer> values) {
+        this(number, scope, values, RuleTerms.NONE, new TreeMap<>());
+    }
+
+    /** Returns whether a numeric value is set for the rule. */
+    public boolean has(BookingRule rule) {
+        return values.get(rule) != null;
+    }
+
+    /** Returns the numeric value of the rule, which must be set. */
+    public int get(BookingRule rule) {
+        return values.get(rule);
+    }
+
+    /** Returns the value of an upper limit, or {@link Integer#MAX_VALUE} if it is not set. */
+    public int limit(BookingRule rule) {
+        Integer value = values.get(rule);
+        return value == null ? Integer.MAX_VALUE : value;
+    }
+
+    /** Returns the rule's numeric value, or empty if it is not set. */
+    public Optional<Integer> value(BookingRule rule) {
+        return Optional.ofNullable(values.get(rule));
+    }
+
+    /** Returns the rule's value, or empty if the rule is not set or is disabled by the value 0. */
+    public Optional<Integer> positiveValue(BookingRule rule) {
+        return value(rule).filter(number -> number > 0);
+    }
+
+    public boolean isEnabled(BookingRule flag) {
+        return positiveValue(flag).isPresent();
+    }
+
+    /** Returns whether every start is either too late or too early to reserve, so that users can only sit down. */
+    public boolean allowsOnlyWalkIns() {
+        return isEnabled(BookingRule.ONLY_FOR_NOW) && isEnabled(BookingRule.RESERVE_BEFORE_MINUTES);
+    }
+
+    /** Returns the rule's string value, or empty if the rule is not set or is disabled by an empty string. */
+    public Optional<String> text(BookingRule rule) {
+        return Optional.ofNullable(terms.texts().get(rule)).filter(text -> !text.isEmpty());
+    }
+
+    /** Returns the items of a list-valued rule, or an empty list if it is not set. */
+    public List<String> list(BookingRule rule) {
+        return text(rule).map(RuleTextFormat::items).orElse(List.of());
+    }
+
+    /** Returns all rules that are set. */
+    public Stream<BookingRule> rules() {
+        return Stream.concat(values.keySet().stream(), terms.texts().keySet().stream());
+    }
+
+    public boolean isEmpty() {
+        return values.isEmpty() && terms.texts().isEmpty();
+    }
+
+    /** Returns a copy with {@code since} filled in: changed rules get {@code now}, unchanged rules keep their time. */
+    public BookingRules withChangeTimes(Optional<BookingRules> before, Instant now) {
+        var times = new TreeMap<BookingRule, Instant>();
+        rules().forEach(rule -> before.filter(old -> old.value(rule).equals(value(rule))
+                        && Objects.equals(
+                                old.terms.texts().get(rule), terms.texts().get(rule)))
+                .ifPresentOrElse(
+                        old -> Optional.ofNullable(old.since.get(rule)).ifPresent(time -> times.put(rule, time)),
+                        () -> times.put(rule, now)));
+        return new BookingRules(number, scope, values, terms, times);
+    }
+
+    /** Returns these rules overridden by the rules of a narrower scope. */
+    public BookingRules overriddenBy(BookingRules narrower) {
+        var allValues = new TreeMap<>(values);
+        allValues.putAll(narrower.values);
+        var allTexts = new TreeMap<>(terms.texts());
+        allTexts.putAll(narrower.terms.texts());
+        return new BookingRules(number, scope, allValues, new RuleTerms(allTexts, Optional.empty(), ""), since);
+    }
+
+    /** Returns when a day opens for reservations, or empty if {@link BookingRule#AHEAD_DAYS_MAX} is not set. */
+    public Optional<Instant> releaseTime(Calendar calendar, LocalDate day) {
+        return value(BookingRule.AHEAD_DAYS_MAX)
+                .map(days -> calendar.zone()
+                        .toInstant(
+                                day.minusDays(days),
+                                value(BookingRule.AHEAD_FROM).orElse(0)));
+    }
+}

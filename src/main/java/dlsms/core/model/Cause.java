@@ -1,0 +1,271 @@
+package dlsms.core.model;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** The reason why a record changed. The constant names are stored on disk and in the audit log; don't rename them. */
+public enum Cause {
+    /** An account was created. */
+    USER_REGISTERED,
+    SEAT_ADDED,
+    /** A seat was reserved. */
+    RESERVED,
+    CHECKED_IN,
+    /** A reservation was cancelled. */
+    CANCELLED,
+    /** A reservation was extended. */
+    EXTENDED,
+    /** The user did not check in, so the seat was released. */
+    NO_SHOW,
+    /** A checked-in reservation reached its end. */
+    COMPLETED,
+    WAITLIST_JOINED,
+    WAITLIST_LEFT,
+    /** A user on the waitlist was notified of a free seat. */
+    WAITER_NOTIFIED,
+    /** The user took a free seat, reserving it and checking in in one step. */
+    SAT_DOWN,
+    /** The user began a break and keeps the seat. */
+    WENT_AWAY,
+    /** The user returned from a break. */
+    CAME_BACK,
+    /** The user did not return from a break in time, so the seat was released. */
+    STAYED_AWAY,
+    /** The user checked out. */
+    ENDED,
+    /** A seat's label or features changed, or the seat was closed or reopened. */
+    SEAT_CHANGED,
+    PASSWORD_SET,
+    /** A waitlist offer expired. The next user is notified if the seat is still free. */
+    OFFER_OVER,
+    /** Staff set or cleared the booking rules of a scope. */
+    BOOKING_RULES_SET,
+    OPENING_HOURS_SET,
+    /** The stored daylight saving transitions of a time zone were extended or changed. */
+    TIME_ZONE_RENEWED,
+    /** Staff have changed an account, or forgiven no-shows. */
+    USER_CHANGED,
+    /** A no-show was counted against the user, which may lead to a suspension. */
+    NO_SHOW_COUNTED,
+    /** A reservation was shortened. */
+    SHORTENED,
+    /** The rest of a reservation was moved to another seat. */
+    MOVED,
+    /** A cancellation or check-out was undone, so a new reservation continues the stay. */
+    UNDONE,
+    /** A user reported that the reserved seat is occupied or broken. */
+    PROBLEM_REPORTED,
+    /** A user on the waitlist reserved the offered seat. */
+    OFFER_TAKEN,
+    /** A one-time code for setting a password was issued. */
+    CODE_SET,
+    /** A user has signed out everywhere. */
+    SIGNED_OUT,
+    /** A user's personal data was erased. */
+    USER_ERASED,
+    /** The address of the user's calendar was renewed. */
+    CALENDAR_RENEWED,
+    /** One of the user's sessions was revoked, because its session at the university has ended. */
+    SESSION_ENDED,
+    /** Staff exported the user's personal data. The account is unchanged. */
+    DATA_EXPORTED,
+    /** The account noted a use that later decisions need: towards a limit, a seat report or a missed meeting. */
+    USE_COUNTED,
+    /** Staff changed the details of a branch or an area. */
+    PLACE_CHANGED,
+    /** Staff changed the library's own texts in a language. */
+    TEXTS_SET,
+    /** A waitlist entry cannot be satisfied. The entry is removed if its seats are permanently gone. */
+    WAIT_HOPELESS,
+    /** The account was linked to an identity at the university's sign-in service. */
+    USER_LINKED,
+    /** The user's email address, language, message preferences or push subscriptions changed. */
+    MESSAGES_CHOSEN,
+    /** A mail server reported that the user's address doesn't exist. */
+    MAIL_BOUNCED,
+    /** A past reservation was imported from a spreadsheet. */
+    RESERVATION_IMPORTED,
+    /** Expired gate passages, no-shows or per-area usage were removed from the account. */
+    PAST_FORGOTTEN,
+    /** The user's card has passed a gate. */
+    PASSED_GATE,
+    /** A late proof of presence showed that the user had arrived in time, so a no-show was withdrawn. */
+    NO_SHOW_FORGIVEN,
+    /** A late proof of presence restored the user's released reservation. */
+    GIVEN_AGAIN,
+    /** A late proof of presence showed that a released reservation was not a no-show, so it is now cancelled. */
+    NO_SHOW_WITHDRAWN,
+    /** A reservation's deadline was postponed, because nobody could act on it for a while. */
+    DEADLINE_EXTENDED,
+    /** A waitlist offer was extended after an outage. */
+    OFFER_EXTENDED,
+    /** A waitlist offer was withdrawn, because the user's limits no longer allow the seat. */
+    OFFER_WITHDRAWN,
+    /** A waitlist entry for any seat ended, because its user got a seat for that time. */
+    WAIT_FULFILLED,
+    /** The reservation ended before its user had a fair chance to check in, so it is cancelled. */
+    CHECK_IN_IMPOSSIBLE,
+    /** Another user reported the seat as empty. */
+    REPORTED_EMPTY,
+    /** The screens of an area are offline, so check-in there needs no code. */
+    PRESENCE_SUSPENDED,
+    /** One of the area's screens is back online, so check-in requires a code again. */
+    PRESENCE_RESUMED,
+    /** The user has changed the guests or the number of people. */
+    PARTY_CHANGED,
+    /** A guest has confirmed. */
+    GUEST_CONFIRMED,
+    /** A guest has declined. */
+    GUEST_DECLINED,
+    /** Too few guests confirmed in time, so the reservation is cancelled. */
+    NOT_CONFIRMED,
+    /** Staff have approved the reservation. */
+    APPROVED,
+    /** Staff have refused to approve the reservation, so it is cancelled. */
+    APPROVAL_REFUSED,
+    /** Staff did not decide in time, so the reservation is cancelled. */
+    NOT_APPROVED,
+    /** Staff set the number of months after which unused accounts expire. */
+    UNUSED_MONTHS_SET,
+    /** A use of the account was recorded. This happens about once a month, and only if unused accounts expire. */
+    ACCOUNT_USED,
+    /** The account's expiry was announced. */
+    ACCOUNT_ENDS,
+    /** The account's announced expiry was cancelled. */
+    ACCOUNT_KEPT,
+    /** An erased account was removed from the account table. Its number is never reused. */
+    ACCOUNT_REMOVED,
+    LOAN_PLACE_ADDED,
+    /** A loan place was marked as out of order, or as repaired. */
+    LOAN_PLACE_CHANGED,
+    LOAN_PLACE_REMOVED,
+    /** The periods in which a seat is lent or set aside for an allocation changed. */
+    SEAT_LENT,
+    /** A place was lent to a user. */
+    LOAN_MADE,
+    /** An import added or corrected the loan. */
+    LOAN_IMPORTED,
+    /** The loan was deleted, because an imported file lacks it. */
+    LOAN_WITHDRAWN,
+    /** The loan moved to a place that its holder ranked higher in the application. */
+    LOAN_MOVED,
+    LOAN_EXTENDED,
+    /** The loan has ended early. */
+    LOAN_ENDED,
+    /** The loan's holder was notified that the seat is closed for a while. */
+    LENT_SEAT_CLOSED,
+    /** The loan ends soon. */
+    LOAN_ENDS_SOON,
+    /** An old loan was anonymized or deleted. */
+    LOAN_FORGOTTEN,
+    /** The loan's holder received the key or the lock code. */
+    KEY_GIVEN,
+    /** The key was returned, or the lock code was changed. */
+    KEY_RETURNED,
+    KEY_LOST,
+    /** The holder keeps the key for their next loan of the same place. */
+    KEY_PASSED_ON,
+    /** The loan's holder was reminded of an overdue key. */
+    KEY_REMINDED,
+    /** Staff have announced an allocation. */
+    ALLOCATION_ANNOUNCED,
+    /** The allocation's ticket list was frozen. */
+    ALLOCATION_FROZEN,
+    /** A member of staff entered the public number for a draw. */
+    NUMBER_ENTERED,
+    /** Two members of staff entered the same public number, which determines the order of the tickets. */
+    ALLOCATION_DRAWN,
+    /** The allocation's places were assigned in a new round. */
+    PLACES_COMPUTED,
+    /** A place was removed from the allocation or put back. */
+    ALLOCATION_CHANGED,
+    ALLOCATION_CANCELLED,
+    /** The tickets of an old allocation are deleted. */
+    ALLOCATION_ARCHIVED,
+    /** A user has applied for a place. */
+    APPLIED,
+    /** The applicant changed the list of preferred places. */
+    WISHES_CHANGED,
+    /** The applicant withdrew before the ticket list was frozen. */
+    APPLICATION_WITHDRAWN,
+    /** The ticket's weight was updated to match the applicant's group when the ticket list was frozen. */
+    APPLICATION_WEIGHED,
+    /** The applicant was notified that the ticket list is frozen. */
+    APPLICATION_LISTED,
+    /** The applicant was notified that they have not won a place yet. */
+    APPLICATION_WAITS,
+    /** A place was offered to the applicant. */
+    PLACE_OFFERED,
+    /** The applicant has accepted the offer. */
+    PLACE_ACCEPTED,
+    /** The applicant moved to a place that they ranked higher. */
+    PLACE_IMPROVED,
+    /** The applicant chose to keep the awarded place, even if a preferred one becomes free. */
+    PLACE_KEPT,
+    /** The applicant's place was removed from the allocation, so the applicant is waiting again. */
+    PLACE_LOST,
+    /** A ticket left the allocation. */
+    APPLICATION_LEFT,
+    /** An old application was anonymized or deleted. */
+    APPLICATION_FORGOTTEN,
+    /** The period of a waitlist entry has ended. */
+    WAIT_EXPIRED,
+    /** An entry in the daily draw was made, changed or repeated. */
+    DRAW_ENTERED,
+    /** An entry was removed without being drawn. */
+    DRAW_LEFT,
+    /** An entry has won. The next event adds its reservation. */
+    DRAW_WON,
+    /** No seat was left for an entry. */
+    DRAW_LOST,
+    /** The rules didn't allow an entry's reservation at the time of the draw. */
+    DRAW_REFUSED,
+    /** A repeating entry was stopped by a no-show, or because no further draw accepts it. */
+    DRAW_STOPPED,
+    /** The user's number of lost draws changed. */
+    DRAW_LOSSES_COUNTED,
+    /** The totals of a daily draw were updated or deleted. */
+    DRAW_COUNTED,
+    /** A reservation that is not over was imported from another system. */
+    UPCOMING_IMPORTED,
+    /** An imported reservation was deleted, because a later import corrects or lacks it. */
+    IMPORT_WITHDRAWN,
+    /** Staff published, corrected or removed the terms of use. */
+    TERMS_SET,
+    /** The user accepted the terms of use. */
+    TERMS_ACCEPTED,
+    /** The seat was reported as occupied or broken. */
+    SEAT_REPORTED,
+    /** The seat's report expired or was ended by staff, or somebody checked in there. */
+    SEAT_REPORT_ENDED,
+    /** A member of the party arrived or left, while the room stays in use. */
+    PARTY_PRESENCE_CHANGED,
+    /** The reservation has other local times, because staff changed the time zone. */
+    TIME_ZONE_CHANGED,
+    /** A closure shortened the period of a waitlist entry, or the time zone changed. */
+    WAIT_CHANGED,
+    /** The part of a draw entry's period that is open changed, or the time zone did. */
+    DRAW_CHANGED,
+    /** A draw entry takes no part in a day's draw, because the place is closed or the rules don't allow it. */
+    DRAW_SKIPPED,
+    /** An entry got no room, because its party already has one for that time. */
+    DRAW_PARTY_WON,
+    /** The user signed out on one device. */
+    OWN_SESSION_ENDED,
+    /** A program or a device got a key. */
+    ACCESS_KEY_ISSUED,
+    SECOND_FACTOR_ADDED,
+    SECOND_FACTOR_USED,
+    /** Somebody who knows the password entered a wrong code. */
+    SECOND_FACTOR_FAILED,
+    SECOND_FACTOR_REMOVED,
+    /** Staff changed the picture or the descriptions of an area or a seat. */
+    PICTURE_SET;
+
+    /** Returns the name used in the audit log, such as {@code NoShow}. */
+    public String label() {
+        return Arrays.stream(name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(java.util.Locale.ROOT))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,65 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The identity that the cluster generated at its first start.
+ *
+ * @param tokenSecret the key that signs tokens if no secret is configured; never shown
+ * @param firstId the id that the installation had before any restore or recovery
+ * @param predecessors the clusters from whose backups this one descends, oldest first
+ */
+public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predecessor> predecessors) {
+
+    /** Creates the identity of a cluster that was never restored. */
+    public Cluster(String id, byte[] tokenSecret) {
+        this(id, tokenSecret, id, List.of());
+    }
+
+    /**
+     * A cluster whose backup was restored. Its secret counts only for the accounts in that backup, because higher user
+     * ids may have been assigned to other people since.
+     */
+    public record Predecessor(byte[] secret, int lastUser, Instant restored) {
+
+        public boolean includes(UserId user) {
+            return user.value() <= lastUser;
+        }
+    }
+
+    /** Returns the secrets with which a user's keys may have been signed, starting with the current one. */
+    public List<byte[]> secretsFor(UserId user) {
+        return Stream.concat(
+                        Stream.of(tokenSecret),
+                        predecessors.stream()
+                                .filter(each -> each.includes(user))
+                                .map(Predecessor::secret))
+                .toList();
+    }
+
+    /** Returns the oldest secret, which changes only if a restore renews all secrets. */
+    public byte[] firstSecret() {
+        return predecessors.isEmpty() ? tokenSecret : predecessors.getFirst().secret();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Cluster cluster
+                && id.equals(cluster.id)
+                && Arrays.equals(tokenSecret, cluster.tokenSecret);
+    }
+
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "Cluster(" + id + ")";
+    }
+}

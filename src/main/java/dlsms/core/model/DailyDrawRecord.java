@@ -1,0 +1,9 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.StableHash;
+
+/** A record of the daily draw, held by {@code DrawBook}. All such records need level 3. */
+public sealed interface DailyDrawRecord extends StateRecord permits DrawEntry, DrawResult {
+
+    void hashInto(StableHash hash);
+}

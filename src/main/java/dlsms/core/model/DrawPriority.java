@@ -1,0 +1,129 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.StableHash;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A user's priority in the daily draw.
+ *
+ * @param losses the number of draws lost since the last win
+ * @param accessibleLosses the same for entries that accepted only accessible desks. They count only for such desks, so
+ *     that nobody can gain priority for others by losing on purpose. Needs level 4
+ * @param spent the priority that recent wins have used up, oldest first. Needs level 4
+ */
+public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) {
+
+    public static final DrawPriority NONE = new DrawPriority(0, 0, List.of());
+
+    /** The number of wins whose priority can be returned. */
+    private static final int SPENT_MAX = 20;
+
+    /**
+     * The priority with which a stay was won. It is returned if the library takes the seat away.
+     *
+     * @param isRefunded whether it was returned, for a stay that its user can still resume
+     */
+    public record Spent(ReservationId stay, int losses, int accessibleLosses, boolean isRefunded) {}
+
+    public DrawPriority {
+        spent = List.copyOf(spent);
+    }
+
+    /** Returns the priority for accessible desks, which includes all losses. */
+    public int total() {
+        return losses + accessibleLosses;
+    }
+
+    public DrawPriority withLoss() {
+        return new DrawPriority(losses + 1, accessibleLosses, spent);
+    }
+
+    public DrawPriority withAccessibleLoss() {
+        return new DrawPriority(losses, accessibleLosses + 1, spent);
+    }
+
+    public DrawPriority reset() {
+        return new DrawPriority(0, 0, spent);
+    }
+
+    /** Resets the priority, and remembers it for the stay that was won with it. */
+    public DrawPriority spentOn(ReservationId stay) {
+        return total() == 0 ? this : reset().withSpent(new Spent(stay, losses, accessibleLosses, false));
+    }
+
+    /** Forgets what was spent on a stay that has ended. */
+    public DrawPriority withoutSpent(ReservationId stay) {
+        return new DrawPriority(
+                losses,
+                accessibleLosses,
+                spent.stream().filter(each -> !each.stay().equals(stay)).toList());
+    }
+
+    /**
+     * Gives back what was spent on a stay.
+     *
+     * @param mayResume whether to remember the amount, because the user can resume the stay
+     */
+    public DrawPriority refunded(ReservationId stay, boolean mayResume) {
+        return find(stay, false)
+                .map(spending -> {
+                    var more = new DrawPriority(
+                            losses + spending.losses(),
+                            accessibleLosses + spending.accessibleLosses(),
+                            withoutSpent(stay).spent);
+                    return mayResume
+                            ? more.withSpent(new Spent(stay, spending.losses(), spending.accessibleLosses(), true))
+                            : more;
+                })
+                .orElse(this);
+    }
+
+    /** Spends again what was returned for a stay that is now resumed. Losses since then are kept. */
+    public DrawPriority spentAgain(ReservationId stay) {
+        return find(stay, true)
+                .map(spending -> {
+                    var again = new Spent(
+                            stay,
+                            Math.min(losses, spending.losses()),
+                            Math.min(accessibleLosses, spending.accessibleLosses()),
+                            false);
+                    return new DrawPriority(
+                                    losses - again.losses(),
+                                    accessibleLosses - again.accessibleLosses(),
+                                    withoutSpent(stay).spent)
+                            .withSpent(again);
+                })
+                .orElse(this);
+    }
+
+    private Optional<Spent> find(ReservationId stay, boolean isReturned) {
+        return spent.stream()
+                .filter(each -> each.stay().equals(stay) && each.isRefunded() == isReturned)
+                .findFirst();
+    }
+
+    private DrawPriority withSpent(Spent newest) {
+        Stream<Spent> earlier = spent.stream().skip(Math.max(0, spent.size() + 1 - SPENT_MAX));
+        return new DrawPriority(
+                losses,
+                accessibleLosses,
+                Stream.concat(earlier, Stream.of(newest)).toList());
+    }
+
+    /** Hashes only the fields that are set, because older releases must compute the same hash. */
+    void hashInto(StableHash hash) {
+        if (losses > 0) {
+            hash.add("losses").add(losses);
+        }
+        if (accessibleLosses > 0) {
+            hash.add("accessible losses").add(accessibleLosses);
+        }
+        spent.forEach(each -> hash.add(each.stay().value())
+                .add(each.losses())
+                .add(each.accessibleLosses())
+                .add(each.isRefunded()));
+    }
+}

@@ -1,0 +1,52 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.UserId;
+import java.util.Optional;
+
+/**
+ * An entry of a reservation's guest list. From level 3 on, a user has one entry for each identifier that the host
+ * entered, because merging them would reveal that they belong to one person. At most one of them has an answer.
+ *
+ * @param byEmail true if the host entered the guest's email address, false for the student ID. The host sees only the
+ *     identifier that they entered
+ * @param revision how often that identifier had changed before the invitation. The identifier itself is not stored,
+ *     because past reservations outlast the guest's erasure
+ * @param accepted the guest's answer, or empty if the guest has not answered yet
+ */
+public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean> accepted) {
+
+    public static Guest invited(UserId user, boolean byMail) {
+        return new Guest(user, byMail, 0, Optional.empty());
+    }
+
+    /** Returns the entry for the account's current address or student ID. */
+    public static Guest invited(User account, boolean byMail) {
+        AccountAccess access = account.details().access();
+        return new Guest(account.id(), byMail, byMail ? access.emailChanges() : access.idChanges(), Optional.empty());
+    }
+
+    /** Returns the address or student ID that the host entered, or empty if the account no longer has it. */
+    public Optional<String> identifier(User account) {
+        if (!invited(account, byEmail).equals(withoutAnswer())) {
+            return Optional.empty();
+        }
+        return Optional.of(byEmail ? account.details().profile().get(ProfileField.EMAIL) : account.studentId());
+    }
+
+    public Guest withAnswer(boolean accepts) {
+        return new Guest(user, byEmail, revision, Optional.of(accepts));
+    }
+
+    /** Returns the entry without its answer, which identifies it within a guest list. */
+    public Guest withoutAnswer() {
+        return new Guest(user, byEmail, revision, Optional.empty());
+    }
+
+    public boolean hasConfirmed() {
+        return accepted.orElse(false);
+    }
+
+    public boolean hasDeclined() {
+        return !accepted.orElse(true);
+    }
+}

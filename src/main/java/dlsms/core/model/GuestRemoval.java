@@ -1,0 +1,40 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What is known about the confirmed guests who left a party while its room was in use. A gate that was offline may yet
+ * show that the host had left the room to them. From level 4 on.
+ *
+ * @param time when the latest of them left the party
+ * @param guestPresentUntil the latest time at which one of them is known to have been there as a member
+ * @param hostLeft the host's exit that began the current break
+ */
+public record GuestRemoval(Instant time, Optional<Instant> guestPresentUntil, Optional<Instant> hostLeft) {
+
+    /** Returns whether the host left while one of these guests was still there. */
+    public boolean excusesHost() {
+        return hostLeft.flatMap(exit -> guestPresentUntil.filter(exit::isBefore))
+                .isPresent();
+    }
+
+    /** Returns a copy in which a guest was there at least until {@code until}. */
+    public GuestRemoval withGuestPresent(Instant until) {
+        return new GuestRemoval(
+                time, Optional.of(guestPresentUntil.filter(until::isBefore).orElse(until)), hostLeft);
+    }
+
+    public GuestRemoval withHostLeft(Optional<Instant> exit) {
+        return new GuestRemoval(time, guestPresentUntil, exit);
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add("guest removal")
+                .add(Micros.of(time))
+                .add(guestPresentUntil.map(Micros::of).orElse(0L))
+                .add(hostLeft.map(Micros::of).orElse(0L));
+    }
+}

@@ -1,0 +1,52 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * What a later import needs to know about an imported reservation. Needs level 3.
+ *
+ * @param id the booking's id in the other system, or an empty string. Several reservations may share it
+ * @param originalEnd the reservation's original end, if it was still open when it was imported
+ */
+public record ImportSource(String id, Optional<Instant> originalEnd) {
+
+    public static final int ID_CHARS_MAX = 100;
+
+    /** Marks the continuation of an imported reservation that staff or a closure have moved. */
+    public static final ImportSource MOVED = new ImportSource("", Optional.empty());
+
+    /** Returns whether the reservation was imported and nobody has changed it since, so an import may replace it. */
+    public static boolean isReplaceable(Reservation reservation) {
+        ReservationDetails details = reservation.details();
+        if (details.source().isEmpty()) {
+            // Level 2 marks imports and walk-ins alike.
+            return details.equals(ReservationDetails.DEFAULT.withUncounted(true))
+                    && !reservation.status().isOpen()
+                    && !mayBeWalkIn(reservation);
+        }
+        return !reservation.isContinued()
+                && details.origin().isEmpty()
+                && details.party().guests().isEmpty()
+                && !details.interrupted()
+                && details.source().get().originalEnd().stream()
+                        .allMatch(end -> reservation.status() != Reservation.Status.CANCELLED
+                                && end.equals(reservation.slot().end()));
+    }
+
+    /** A walk-in is created and checked in at its start. Imports of level 2 have no seconds. */
+    private static boolean mayBeWalkIn(Reservation reservation) {
+        Instant created = reservation.created();
+        return reservation.checkedIn().equals(Optional.of(created))
+                && (created.equals(reservation.slot().start())
+                        || !created.equals(created.truncatedTo(ChronoUnit.MINUTES)));
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add("source").add(id);
+        originalEnd.ifPresent(end -> hash.add(Micros.of(end)));
+    }
+}

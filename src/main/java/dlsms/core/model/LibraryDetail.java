@@ -1,0 +1,107 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.NamedField;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A library-wide setting other than the name, such as the logo or a link on the public pages. */
+public enum LibraryDetail implements NamedField {
+    COLOUR(7, LibraryDetail::hasContrastOnWhite, "a colour such as #1d4f91, with a contrast of 3 to white or more"),
+    LOGO(
+            100_000,
+            LibraryDetail.PICTURE_PATTERN,
+            "a PNG, JPEG, WebP or SVG picture, such as data:image/png;base64,iVBORw0K..."),
+    IMPRINT_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
+    PRIVACY_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
+    ACCESSIBILITY_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
+    /**
+     * This constant and the next store {@code UnusedAccountExpiry}. They are set by a separate command and are not
+     * shown.
+     */
+    UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
+    USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970"),
+    /** This constant and the next two store {@link TermsOfUse}, which have their own command too. */
+    TERMS_VERSION(9, "[0-9]+", "a number"),
+    TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
+    TERMS_URL(500, LibraryDetail.LINK_PATTERN, "an address such as https://library.example.org/terms"),
+    /** Set from level 4 on. The audit log shows the details only with it, so that older rows keep their seals. */
+    AUDITED(1, "1", "1"),
+    /** The language for readers whose own is unknown or unavailable. Needs level 4. */
+    DEFAULT_LANGUAGE(35, "[A-Za-z0-9-]+", "a language tag, such as de"),
+    /** The translations of {@link #TERMS_TEXT}, as {@link TermsOfUse} joins them. Needs level 4. */
+    TERMS_TRANSLATIONS(100_000, "(?s).*", "text");
+
+    /**
+     * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
+     */
+    private static final String PICTURE_PATTERN =
+            "data:image/(?:(?:png|jpeg|webp);base64,(?:iVBORw0KGgo|/9j/|UklGR)" + "|svg\\+xml;base64,)[A-Za-z0-9+/]+=*";
+
+    private static final String LINK_PATTERN = "https://[^\\s\"<>]+";
+    private static final String LINK_EXAMPLE = "an address such as https://library.example.org/privacy";
+
+    /** The minimum contrast ratio for graphics in WCAG 2.2 (1.4.11). */
+    private static final double CONTRAST_MIN = 3;
+
+    private final int charactersMax;
+    private final Predicate<String> validator;
+    private final String example;
+
+    LibraryDetail(int charactersMax, String form, String example) {
+        this(charactersMax, Pattern.compile(form).asMatchPredicate(), example);
+    }
+
+    LibraryDetail(int charactersMax, Predicate<String> validator, String example) {
+        this.charactersMax = charactersMax;
+        this.validator = validator;
+        this.example = example;
+    }
+
+    /** Returns the publicly visible details. */
+    public static LibraryDetail[] publicValues() {
+        return Stream.of(values())
+                .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE && each != AUDITED)
+                .filter(each ->
+                        each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL && each != TERMS_TRANSLATIONS)
+                .toArray(LibraryDetail[]::new);
+    }
+
+    /** Returns the detail with this constant name, as stored on disk and in the log. */
+    public static Optional<LibraryDetail> of(String name) {
+        return Stream.of(values()).filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    @Override
+    public String field() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns why the value is invalid, if it is. An empty value is valid and removes the detail. */
+    public Optional<String> problem(String value) {
+        if (value.length() > charactersMax) {
+            return Optional.of(field() + " is longer than " + charactersMax + " characters");
+        }
+        return value.isEmpty() || validator.test(value)
+                ? Optional.empty()
+                : Optional.of(field() + " must be " + example);
+    }
+
+    private static boolean hasContrastOnWhite(String colour) {
+        if (!colour.matches("#[0-9a-fA-F]{6}")) {
+            return false;
+        }
+        int rgb = Integer.parseInt(colour.substring(1), 16);
+        double luminance =
+                0.2126 * toLinear(rgb >> 16) + 0.7152 * toLinear(rgb >> 8 & 0xff) + 0.0722 * toLinear(rgb & 0xff);
+        return 1.05 / (luminance + 0.05) >= CONTRAST_MIN;
+    }
+
+    /** Converts an sRGB colour component (0 to 255) to linear intensity, as WCAG defines it. */
+    private static double toLinear(int part) {
+        double share = part / 255.0;
+        return share <= 0.04045 ? share / 12.92 : Math.pow((share + 0.055) / 1.055, 2.4);
+    }
+}

@@ -1,0 +1,121 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/**
+ * The long-term loan of a locker, carrel or seat to a user.
+ *
+ * @param user the holder, or {@link LoanRecord#ANONYMOUS_USER} once the retention period for names has passed
+ * @param allocation the allocation that granted the place, or 0 if staff lent it directly
+ * @param expiryNotified true if the expiry reminder has been sent or is not needed
+ */
+public record Loan(int number, int place, UserId user, int allocation, Term term, LoanKey key, boolean expiryNotified)
+        implements LoanRecord {
+
+    /**
+     * The duration of a loan.
+     *
+     * @param slot the same period as {@code days}, as instants
+     * @param extensionDays the maximum length of the loan's single extension
+     * @param ended present if the loan has ended early
+     */
+    public record Term(RuleTerms.Days days, Slot slot, int extensionDays, boolean extended, Optional<Instant> ended) {
+
+        public boolean canBeExtended() {
+            return !extended && extensionDays > 0;
+        }
+
+        /** Returns the last day to which the loan can be extended. */
+        public LocalDate lastExtensionDay() {
+            return days.last().plusDays(extensionDays);
+        }
+
+        public Term endedAt(Instant now) {
+            return new Term(days, slot, extensionDays, extended, Optional.of(now));
+        }
+
+        public Term extendedTo(LocalDate last, Instant end) {
+            return new Term(
+                    new RuleTerms.Days(days.first(), last), new Slot(slot.start(), end), extensionDays, true, ended);
+        }
+    }
+
+    @Override
+    public Optional<UserId> owner() {
+        return Optional.of(user).filter(known -> !known.equals(ANONYMOUS_USER));
+    }
+
+    public Instant end() {
+        return term.ended().orElse(term.slot().end());
+    }
+
+    public boolean isOver(Instant now) {
+        return term.ended().isPresent() || !now.isBefore(end());
+    }
+
+    /** Returns the period in which the holder has the place, or empty if the loan ended before it began. */
+    public Optional<Slot> heldPeriod() {
+        return Optional.of(new Slot(term.slot().start(), end()))
+                .filter(slot -> slot.length().isPositive());
+    }
+
+    /** Returns whether the loan is over but the key has not been returned, or the lock code not changed. */
+    public boolean isOverdue(Instant now) {
+        return isOver(now) && key.isOut();
+    }
+
+    /** Returns whether the loan has run out with its key not returned, and an extension could still make it current. */
+    public boolean canBeExtendedLate(Instant now) {
+        return isOverdue(now)
+                && term.ended().isEmpty()
+                && term.canBeExtended()
+                && now.isBefore(end().plus(Duration.ofDays(term.extensionDays())));
+    }
+
+    /** Returns whether the other loan gives the same user the same place without interruption. */
+    public boolean isFollowedBy(Loan next) {
+        return next.place == place
+                && next.user.equals(user)
+                && term.ended().isEmpty()
+                && next.term.ended().isEmpty()
+                && next.term.slot().start().equals(end());
+    }
+
+    /** Returns whether the loan has not ended yet, or its key is still out. */
+    public boolean isOpen(Instant now) {
+        return !isOver(now) || key.isOut();
+    }
+
+    /** Returns whether an import may correct or delete the loan without undoing a draw, an extension or a return. */
+    public boolean canBeReimported() {
+        return allocation == 0
+                && !term.extended()
+                && term.ended().isEmpty()
+                && (key.isOut() || key.state() == LoanKey.State.NOT_GIVEN);
+    }
+
+    public Loan withPlace(int other) {
+        return new Loan(number, other, user, allocation, term, key, expiryNotified);
+    }
+
+    public Loan with(Term next) {
+        return new Loan(number, place, user, allocation, next, key, expiryNotified);
+    }
+
+    public Loan with(LoanKey next) {
+        return new Loan(number, place, user, allocation, term, next, expiryNotified);
+    }
+
+    public Loan withExpiryNotified(boolean next) {
+        return new Loan(number, place, user, allocation, term, key, next);
+    }
+
+    public Loan withoutUser() {
+        return new Loan(number, place, ANONYMOUS_USER, allocation, term, key, expiryNotified);
+    }
+}

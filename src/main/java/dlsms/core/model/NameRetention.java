@@ -1,0 +1,24 @@
+package dlsms.core.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * The retention period for names, that is, how long the cluster stores who sat where.
+ *
+ * @param days the days from a reservation's end until only anonymous totals remain; 0 means forever
+ * @param droppedBefore the log, the outbox and the caches drop data older than this time
+ */
+public record NameRetention(int days, Instant droppedBefore) {
+
+    public static final NameRetention FOREVER = new NameRetention(0, Instant.EPOCH);
+
+    /** Returns the time before which names must be deleted. It advances once a day, at midnight UTC. */
+    public Optional<Instant> cutoff(Instant now) {
+        return days == 0
+                ? Optional.empty()
+                : Optional.of(now.minus(Duration.ofDays(days)).truncatedTo(ChronoUnit.DAYS));
+    }
+}

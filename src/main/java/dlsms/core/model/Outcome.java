@@ -1,0 +1,143 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.Times;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** The result of a command, as returned to the caller. */
+public sealed interface Outcome {
+
+    /**
+     * An import succeeded.
+     *
+     * @param added the number of new records
+     * @param changed the number of changed records
+     */
+    record Imported(int added, int changed) implements Outcome {}
+
+    /** The command succeeded and has no result. */
+    record Done() implements Outcome {}
+
+    /** The command changed this record. */
+    record Changed(StateRecord record) implements Outcome {}
+
+    /** The account was created. */
+    record Registered(User user) implements Outcome {}
+
+    /** The seat was added and can be reserved. */
+    record SeatAdded(Seat seat) implements Outcome {}
+
+    /** The seat was reserved. */
+    record Reserved(Reservation reservation) implements Outcome {}
+
+    /** All requested reservations were made. */
+    record ReservedSeveral(List<Reservation> reservations) implements Outcome {}
+
+    /** The user was checked in. */
+    record CheckedIn(Reservation reservation) implements Outcome {}
+
+    /** The reservation was cancelled. */
+    record Cancelled(Reservation reservation) implements Outcome {}
+
+    /** The user joined the waitlist. */
+    record WaitlistJoined(WaitlistEntry entry) implements Outcome {}
+
+    /** The user left the waitlist. */
+    record WaitlistLeft(WaitlistEntry entry) implements Outcome {}
+
+    /** The user with this waitlist entry was notified of a free seat. */
+    record Notified(WaitlistEntry entry, String studentId, String message) implements Outcome {}
+
+    /** No matching waitlist entry exists, so nobody was notified. */
+    record NobodyWaits() implements Outcome {}
+
+    /**
+     * The operator's text was recorded in the log.
+     *
+     * @param text the text as recorded
+     */
+    record Executed(String text) implements Outcome {}
+
+    /** Past reservations are now kept for this number of days; 0 means forever. */
+    record RetentionSet(int days) implements Outcome {}
+
+    /**
+     * The command was refused, and none of the requested changes were made. Overdue reservations may still have been
+     * ended. Each optional field is present only if the refusal reports it.
+     *
+     * @param status the reservation status that forbids the command
+     * @param slot the conflicting time
+     * @param limit the limit that was reached
+     * @param possibleFrom the earliest time at which the same request would succeed
+     * @param item the position of the refused item in a batch, from 1
+     * @param setting the text-valued rule or request field that caused the refusal
+     */
+    record Rejected(
+            Refusal refusal,
+            Optional<Reservation.Status> status,
+            Optional<Slot> slot,
+            Optional<Refusal.Limit> limit,
+            Optional<Instant> possibleFrom,
+            Optional<Integer> item,
+            Optional<Refusal.Setting> setting)
+            implements Outcome {
+
+        Rejected(
+                Refusal refusal,
+                Optional<Reservation.Status> status,
+                Optional<Slot> slot,
+                Optional<Refusal.Limit> limit) {
+            this(refusal, status, slot, limit, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        Rejected with(Refusal.Setting named) {
+            return new Rejected(refusal, status, slot, limit, possibleFrom, item, Optional.of(named));
+        }
+
+        /** Returns a copy that reports when the request would succeed. */
+        public Rejected retryableFrom(Instant moment) {
+            return retryableFrom(Optional.of(moment));
+        }
+
+        /** Returns a copy that reports when the request would succeed, or no such time if {@code moment} is empty. */
+        public Rejected retryableFrom(Optional<Instant> moment) {
+            return new Rejected(refusal, status, slot, limit, moment, item, setting);
+        }
+
+        /** Returns a copy that refers to the item at this position in a batch. */
+        public Rejected withItem(int number) {
+            return new Rejected(refusal, status, slot, limit, possibleFrom, Optional.of(number), setting);
+        }
+
+        /** Returns a one-line, human-readable description. It contains no secrets. */
+        public String text() {
+            return refusal.text().formatted(details().values().toArray());
+        }
+
+        /** Returns the machine-readable details of the refusal. */
+        public SequencedMap<String, String> details() {
+            var details = new LinkedHashMap<String, String>();
+            setting.ifPresent(named -> details.put(named.name(), named.value()));
+            status.ifPresent(found -> details.put("status", found.name()));
+            slot.ifPresent(taken -> {
+                details.put("start_time", Times.format(taken.start()));
+                details.put("end_time", Times.format(taken.end()));
+            });
+            limit.ifPresent(reached -> {
+                if (refusal == Refusal.LIMIT_REACHED) {
+                    details.put("limit", reached.name());
+                    details.put("max", Long.toString(reached.max()));
+                } else {
+                    details.put(reached.name(), Long.toString(reached.max()));
+                }
+            });
+            possibleFrom.ifPresent(moment -> details.put("possible_from_time", Times.format(moment)));
+            item.ifPresent(number -> details.put("item", Integer.toString(number)));
+            return details;
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The people who share a reservation, and its pending confirmations and approval.
+ *
+ * @param people the number of people, including the host
+ * @param confirmBy the deadline for guests to confirm; empty once enough have confirmed
+ * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
+ * @param confirmedLate whether the last guest confirmed too late for a full check-in window. From level 4 on
+ * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
+ *     guests is in use, from level 4 on
+ * @param guestLeftLast whether the current break began with a guest's exit. From level 4 on
+ * @param guestRemoval present once a confirmed guest has left the party while the room was in use
+ */
+public record Party(
+        int people,
+        List<Guest> guests,
+        int confirmationsNeeded,
+        Optional<Instant> confirmBy,
+        Optional<Instant> approveBy,
+        boolean approved,
+        boolean confirmedLate,
+        List<UserId> present,
+        boolean guestLeftLast,
+        Optional<GuestRemoval> guestRemoval) {
+
+    /** One person without guests or approval. Nearly all reservations share this instance. */
+    public static final Party NONE = new Party(1, List.of(), 0, Optional.empty(), Optional.empty(), false);
+
+    public Party {
+        guests = List.copyOf(guests);
+        present = List.copyOf(present);
+    }
+
+    /** Creates a party of which nobody has checked in. */
+    public Party(
+            int people,
+            List<Guest> guests,
+            int confirmationsNeeded,
+            Optional<Instant> confirmBy,
+            Optional<Instant> approveBy,
+            boolean approved) {
+        this(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                false,
+                List.of(),
+                false,
+                Optional.empty());
+    }
+
+    /** Returns the earlier of the confirmation and approval deadlines, or empty if nothing is pending. */
+    public Optional<Instant> deadline() {
+        return confirmBy.isEmpty() || approveBy.isPresent() && approveBy.get().isBefore(confirmBy.get())
+                ? approveBy
+                : confirmBy;
+    }
+
+    /** Returns the entry that has the user's answer, or else the user's first entry. */
+    public Optional<Guest> guest(UserId user) {
+        return guests.stream()
+                .filter(each -> each.user().equals(user))
+                .reduce((first, later) -> later.accepted().isPresent() ? later : first);
+    }
+
+    /** Returns the entry for the same user and identifier, with its answer. */
+    public Optional<Guest> entry(Guest named) {
+        return guests.stream()
+                .filter(each -> each.withoutAnswer().equals(named.withoutAnswer()))
+                .findFirst();
+    }
+
+    /** Returns one entry for each invited user; see {@link #guest}. */
+    public List<Guest> distinctGuests() {
+        return guests.size() < 2
+                ? guests
+                : guests.stream()
+                        .map(Guest::user)
+                        .distinct()
+                        .map(user -> guest(user).orElseThrow())
+                        .toList();
+    }
+
+    /** Returns the guest list with an invited user's answer. Only one entry gets it, so that it counts once. */
+    public List<Guest> guestsWithAnswer(UserId user, boolean accepts) {
+        Guest own = guest(user).orElseThrow();
+        return guests.stream()
+                .map(each -> each.equals(own) ? each.withAnswer(accepts) : each)
+                .toList();
+    }
+
+    public boolean isConfirmedBy(UserId user) {
+        return !guests.isEmpty() && guest(user).filter(Guest::hasConfirmed).isPresent();
+    }
+
+    public boolean awaitsAnswerOf(UserId user) {
+        return guest(user).filter(guest -> guest.accepted().isEmpty()).isPresent();
+    }
+
+    public List<UserId> confirmedGuests() {
+        return guests.isEmpty()
+                ? List.of()
+                : guests.stream().filter(Guest::hasConfirmed).map(Guest::user).toList();
+    }
+
+    public PartyRequest toRequest() {
+        return new PartyRequest(people, guests);
+    }
+
+    /**
+     * Returns a copy with different people.
+     *
+     * @param deadline the confirmation deadline to use if too few guests have confirmed and no deadline is set yet
+     */
+    public Party with(int otherPeople, List<Guest> others, Instant deadline) {
+        boolean hasEnoughConfirmations =
+                others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
+        Optional<Instant> by = hasEnoughConfirmations ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
+        return new Party(
+                otherPeople,
+                others,
+                confirmationsNeeded,
+                by,
+                approveBy,
+                approved,
+                confirmedLate,
+                present,
+                guestLeftLast,
+                guestRemoval);
+    }
+
+    /** Returns a copy without the guest. The pending deadlines are unchanged. */
+    public Party without(UserId guest) {
+        List<Guest> others =
+                guests.stream().filter(each -> !each.user().equals(guest)).toList();
+        return new Party(
+                        people,
+                        others,
+                        confirmationsNeeded,
+                        confirmBy,
+                        approveBy,
+                        approved,
+                        confirmedLate,
+                        present,
+                        guestLeftLast,
+                        guestRemoval)
+                .withPresence(guest, false);
+    }
+
+    /** Returns a copy in which the member is, or is no longer, known to be there. */
+    public Party withPresence(UserId member, boolean isPresent) {
+        Stream<UserId> others = present.stream().filter(each -> !each.equals(member));
+        return withPresent((isPresent ? Stream.concat(others, Stream.of(member)) : others)
+                .sorted()
+                .toList());
+    }
+
+    public Party withPresent(List<UserId> members) {
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                confirmedLate,
+                members,
+                guestLeftLast,
+                guestRemoval);
+    }
+
+    public Party withGuestLeftLast(boolean isSet) {
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                confirmedLate,
+                present,
+                isSet,
+                guestRemoval);
+    }
+
+    public Party with(GuestRemoval removal) {
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                confirmedLate,
+                present,
+                guestLeftLast,
+                Optional.of(removal));
+    }
+
+    /** Returns a copy in which no pending deadline is before {@code earliest}. */
+    public Party withDeadlinesFrom(Instant earliest) {
+        UnaryOperator<Instant> postponed = deadline -> deadline.isBefore(earliest) ? earliest : deadline;
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy.map(postponed),
+                approveBy.map(postponed),
+                approved,
+                confirmedLate,
+                present,
+                guestLeftLast,
+                guestRemoval);
+    }
+
+    public Party withConfirmedLate(boolean isLate) {
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                isLate,
+                present,
+                guestLeftLast,
+                guestRemoval);
+    }
+
+    public Party withApproval() {
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                Optional.empty(),
+                true,
+                confirmedLate,
+                present,
+                guestLeftLast,
+                guestRemoval);
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add("party").add(people).add(confirmationsNeeded).add(approved);
+        hash.add(confirmBy.map(Micros::of).orElse(0L))
+                .add(approveBy.map(Micros::of).orElse(0L));
+        present.forEach(member -> hash.add("present").add(member.value()));
+        if (confirmedLate) {
+            hash.add("confirmed late");
+        }
+        if (guestLeftLast) {
+            hash.add("guest left last");
+        }
+        guestRemoval.ifPresent(removal -> removal.hashInto(hash));
+        for (Guest each : guests) {
+            hash.add(each.user().value()).add(each.byEmail()).add(hashedAnswer(each));
+            if (each.revision() > 0) {
+                hash.add("revision").add(each.revision());
+            }
+        }
+    }
+
+    /**
+     * Returns the string that is hashed for a guest's answer. Released versions hash these strings, so they must not
+     * change.
+     */
+    private static String hashedAnswer(Guest guest) {
+        return guest.accepted()
+                .map(yes -> yes ? "Optional[true]" : "Optional[false]")
+                .orElse("Optional.empty");
+    }
+}

@@ -1,0 +1,367 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MessagePriority;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A notice to a user, usually about something that another person or a rule did.
+ *
+ * @param reservation the reservation concerned, if any
+ * @param until the end of a suspension; in messages also the end of an offer, a reservation or the check-in period
+ * @param since when the user joined the waitlist, for waitlist notices
+ * @param reason the reason given by staff, or the message sent to a waitlisted user; may be empty
+ * @param period the period requested on the waitlist, or only its start, or the closure of a lent seat; otherwise
+ *     empty
+ * @param loan present if the kind is {@link Kind#LOAN}
+ * @param branch the branch of a draw entry that got no seat; otherwise empty
+ * @param replaces the reservation that {@code reservation} has just replaced, as in a move; stored only from level 3
+ */
+public record PersonalNotice(
+        NoticeId id,
+        UserId user,
+        Kind kind,
+        Instant time,
+        Optional<Reservation> reservation,
+        Optional<SeatId> seat,
+        Optional<Instant> until,
+        Optional<Instant> since,
+        String reason,
+        Optional<Slot> period,
+        Optional<LoanUpdate> loan,
+        String branch,
+        Optional<ReservationId> replaces) {
+
+    public PersonalNotice {
+        // Notices also go to guests and webhooks, and may still be queued when the host is erased.
+        reservation = reservation.map(Reservation::withoutRoomAnswer);
+    }
+
+    public PersonalNotice(
+            NoticeId id,
+            UserId user,
+            Kind kind,
+            Instant time,
+            Optional<Reservation> reservation,
+            Optional<SeatId> seat,
+            Optional<Instant> until,
+            Optional<Instant> since,
+            String reason,
+            Optional<Slot> period,
+            Optional<LoanUpdate> loan) {
+        this(id, user, kind, time, reservation, seat, until, since, reason, period, loan, "", Optional.empty());
+    }
+
+    /** Creates a notice about a loan or an application. */
+    public static PersonalNotice of(NoticeId id, Instant time, LoanUpdate update, String reason) {
+        return new PersonalNotice(
+                id,
+                update.user(),
+                Kind.LOAN,
+                time,
+                Optional.empty(),
+                Optional.empty(),
+                update.deadline(),
+                Optional.empty(),
+                reason,
+                Optional.empty(),
+                Optional.of(update));
+    }
+
+    /** Creates a notice about a reservation. */
+    public static PersonalNotice of(NoticeId id, UserId user, Kind kind, Instant time, Reservation reservation) {
+        return new PersonalNotice(
+                id,
+                user,
+                kind,
+                time,
+                Optional.of(reservation),
+                Optional.of(reservation.seat()),
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns the notice's type name, as used in the API, webhooks and message templates. */
+    public String name() {
+        return loan.map(update -> update.step().name()).orElse(kind.name());
+    }
+
+    public MessagePriority priority() {
+        return loan.map(update -> update.step().priority())
+                .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.USUAL);
+    }
+
+    /** Returns whether the notice is sent to webhooks. Applications are not disclosed to webhooks before the draw. */
+    public boolean isForWebhooks() {
+        return loan.filter(update -> update.step().isBeforeDraw()).isEmpty();
+    }
+
+    /** Returns a copy with a different {@code until} time. */
+    public PersonalNotice until(Instant moment) {
+        return new PersonalNotice(
+                id,
+                user,
+                kind,
+                time,
+                reservation,
+                seat,
+                Optional.of(moment),
+                since,
+                reason,
+                period,
+                loan,
+                branch,
+                replaces);
+    }
+
+    public PersonalNotice withKind(Kind other) {
+        return new PersonalNotice(
+                id, user, other, time, reservation, seat, until, since, reason, period, loan, branch, replaces);
+    }
+
+    /** Returns a copy for another recipient. */
+    public PersonalNotice withRecipient(UserId other) {
+        return new PersonalNotice(
+                id, other, kind, time, reservation, seat, until, since, reason, period, loan, branch, replaces);
+    }
+
+    public PersonalNotice replacing(Optional<ReservationId> other) {
+        return new PersonalNotice(
+                id, user, kind, time, reservation, seat, until, since, reason, period, loan, branch, other);
+    }
+
+    public PersonalNotice withReason(String other) {
+        return new PersonalNotice(
+                id, user, kind, time, reservation, seat, until, since, other, period, loan, branch, replaces);
+    }
+
+    /** Returns whether the notice is for everyone who may approve its reservation, rather than for one user. */
+    public boolean isForStaff() {
+        return kind == Kind.APPROVAL_REQUESTED && user.equals(Actor.SYSTEM.user());
+    }
+
+    /** Returns whether this is the reminder of a reservation that needs no check-in. */
+    public boolean isReminderWithoutCheckIn() {
+        return (kind == Kind.CHECK_IN_SOON || kind == Kind.MEETING_SOON)
+                && reservation.filter(Reservation::startsAutomatically).isPresent();
+    }
+
+    /** Returns whether this is an invitation or a request that can be answered for a whole series. */
+    public boolean isForSeries() {
+        return (kind == Kind.INVITED || kind == Kind.APPROVAL_REQUESTED)
+                && reservation.flatMap(room -> room.details().series()).isPresent();
+    }
+
+    /** Returns whether this is an invitation made by staff, whose log entry doesn't contain the host's name. */
+    public boolean lacksHostName() {
+        return kind == Kind.INVITED && reason.isEmpty();
+    }
+
+    /** Returns the notice with the host's name, if that is missing. */
+    public PersonalNotice withHostName(Function<UserId, Optional<User>> users) {
+        if (!lacksHostName()) {
+            return this;
+        }
+        return reservation
+                .flatMap(room -> users.apply(room.user()))
+                .map(host -> withReason(host.name()))
+                .orElse(this);
+    }
+
+    public PersonalNotice period(Slot slot) {
+        return new PersonalNotice(
+                id,
+                user,
+                kind,
+                time,
+                reservation,
+                seat,
+                until,
+                since,
+                reason,
+                Optional.of(slot),
+                loan,
+                branch,
+                replaces);
+    }
+
+    /** The type of a notice. The constant names appear in the API. */
+    public enum Kind {
+        /** A seat for which the user is waiting has become free. */
+        SEAT_FREE,
+        /** The offered seat or its branch is closed at that time, so the user stays on the waitlist. */
+        WAITS_ON,
+        /** No seat is open at the requested time. The user keeps their position on the waitlist. */
+        CLOSED_THEN,
+        /** The requested seats are permanently gone, so the user was removed from the waitlist. */
+        WAIT_ENDED,
+        /** Staff have taken the user off the waitlist. */
+        TAKEN_OFF_WAITLIST,
+        /** Staff have reserved a seat for the user. */
+        RESERVED,
+        /** Staff have cancelled the reservation, or closed the seat. */
+        CANCELLED,
+        /** Staff have given the user another seat. */
+        MOVED,
+        /** Staff have changed when the reservation starts or ends. */
+        CHANGED,
+        /** The user did not check in, so the seat was released. */
+        NO_SHOW,
+        /** The user was away for too long: the seat was released. */
+        STAYED_AWAY,
+        /** The user is suspended for too many no-shows. */
+        PAUSED,
+        /** Staff have blocked the user from reserving. */
+        BLOCKED,
+        /** The user can reserve again. */
+        UNBLOCKED,
+        /** Staff have set the user's password. */
+        PASSWORD_SET,
+        /** The account will end unless the user signs in first. */
+        ACCOUNT_ENDS,
+        /** The user was invited to a room. The notice's {@code reason} holds the host's name. */
+        INVITED,
+        /** A meeting to which the user is invited has moved to another seat. */
+        MEETING_MOVED,
+        /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
+        MEETING_CANCELLED,
+        /** The time of a meeting to which the user is invited has changed, or what its room is waiting for. */
+        MEETING_CHANGED,
+        /** The room of a meeting that the user has confirmed no longer awaits guests or approval. */
+        MEETING_CONFIRMED,
+        /** A reservation awaits approval; see {@link PersonalNotice#isForStaff}. */
+        APPROVAL_REQUESTED,
+        /** A guest has declined. */
+        GUEST_DECLINED,
+        /** Enough guests have confirmed. */
+        GUESTS_CONFIRMED,
+        /** Too few guests confirmed in time: the reservation is cancelled. */
+        NOT_CONFIRMED,
+        /** Staff have approved the reservation. */
+        APPROVED,
+        /** Staff have refused to approve the reservation: it is cancelled. */
+        APPROVAL_REFUSED,
+        /** Staff did not decide in time: the reservation is cancelled. */
+        NOT_APPROVED,
+        /** Somebody has reported that the user's seat is empty. */
+        REPORTED_EMPTY,
+        /** A late proof of presence showed that the user came in time, and the user has the seat again. */
+        SEAT_RESTORED,
+        /** A late proof of presence showed that the user came in time, but the seat could not be restored. */
+        NO_SHOW_WITHDRAWN,
+        /** The user is suspended in the branch or area that {@code reason} names. */
+        PAUSED_HERE,
+        /** The user's suspension was ended early. */
+        PAUSE_LIFTED,
+        /** The seat that is lent to the user is closed during {@code wanted}. */
+        LENT_SEAT_CLOSED,
+        /** The user has won the reservation in the daily draw. */
+        DRAW_WON,
+        /** No seat was left for the user in the daily draw, so the user has joined the waitlist. */
+        DRAW_LOST,
+        /** The rules didn't allow the reservation for which the user had entered the daily draw. */
+        DRAW_REFUSED,
+        /** The user's repeating entry in the daily draw has stopped. */
+        DRAW_STOPPED,
+        /** The user's draw entry is now for the period {@code wanted}. */
+        DRAW_CHANGED,
+        /** The user's entry takes no part in the draw for {@code wanted}. A repeating one resumes at {@code until}. */
+        DRAW_SKIPPED,
+        /** The user's entry got no room, because their party already has one for that time. */
+        DRAW_PARTY_WON,
+        /** The user's waitlist entry is now for the period {@code wanted}. */
+        WAIT_CHANGED,
+        /** A loan or an application changed. {@link LoanUpdate} has the details. */
+        LOAN,
+        /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
+        CHECK_IN_SOON,
+        /** A meeting that the user has confirmed begins soon. */
+        MEETING_SOON,
+        /** The user's reservation ends soon. */
+        ENDS_SOON,
+        /** The user's reservation ends soon, at closing time. */
+        CLOSES_SOON,
+        /** The offered seat is no longer held for the user. */
+        OFFER_OVER,
+        /**
+         * The user has reserved a seat. The {@code OWN_} kinds are sent only to users and webhooks that want them.
+         */
+        OWN_RESERVED,
+        /** The user has changed when the reservation ends. */
+        OWN_CHANGED,
+        /** The user has confirmed an invitation. */
+        OWN_ACCEPTED,
+        /** The user has declined an invitation that they had confirmed. */
+        OWN_DECLINED,
+        /** The user has cancelled the reservation. */
+        OWN_CANCELLED,
+        /** The user has been checked in, or has taken a free seat without reserving it first. */
+        OWN_CHECKED_IN,
+        /** The user has checked out. */
+        OWN_CHECKED_OUT;
+
+        public boolean isOnlyForWebhooks() {
+            return this == OWN_CHECKED_IN || this == OWN_CHECKED_OUT;
+        }
+
+        /**
+         * Returns whether the kind was added after level 2. Nodes of a lower level can't queue it, and existing
+         * receivers don't expect it, so a webhook gets it only on request.
+         */
+        public boolean isOptional() {
+            return switch (this) {
+                case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSED_HERE, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
+                case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> true;
+                case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> true;
+                case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
+                default -> false;
+            };
+        }
+
+        /** Returns whether the kind needs {@link Behaviour#EXTENDED_NOTICES}. */
+        public boolean isExtended() {
+            return isOptional() || isOnlyForWebhooks() || this == OWN_ACCEPTED || this == OWN_DECLINED;
+        }
+
+        /** Returns whether the kind needs {@link Behaviour#DISPLACED_REQUESTS}. */
+        public boolean isAboutDisplacedRequest() {
+            return this == DRAW_CHANGED || this == DRAW_SKIPPED || this == DRAW_PARTY_WON || this == WAIT_CHANGED;
+        }
+
+        /** Returns whether the user has to act within minutes. */
+        public boolean isUrgent() {
+            return switch (this) {
+                case SEAT_FREE, CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, REPORTED_EMPTY -> true;
+                default -> false;
+            };
+        }
+
+        /** Returns whether staff changed or ended the user's reservation or waitlist entry. */
+        public boolean isChangeByStaff() {
+            return switch (this) {
+                case CANCELLED, MOVED, CHANGED, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST -> true;
+                case WAIT_CHANGED -> true;
+                default -> false;
+            };
+        }
+
+        /** Returns whether the notice confirms the user's own action. */
+        public boolean isOwnAction() {
+            return switch (this) {
+                case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> true;
+                case OWN_CHECKED_IN, OWN_CHECKED_OUT -> true;
+                default -> false;
+            };
+        }
+    }
+}

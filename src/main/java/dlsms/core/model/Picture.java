@@ -1,0 +1,99 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.StableHash;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The picture of an area or a seat, and its descriptions. Either can exist without the other. Needs level 4.
+ *
+ * @param descriptions the descriptions by language tag
+ */
+public record Picture(File file, SortedMap<String, String> descriptions) {
+
+    public static final Picture NONE = new Picture(File.NONE, Collections.emptySortedMap());
+
+    /** In Base64, a file of this size fits into an ordinary HTTP request. */
+    public static final int FILE_BYTES_MAX = 700_000;
+
+    /** The maximum size of the files of all areas and seats together. */
+    public static final int TOTAL_BYTES_MAX = 500_000_000;
+
+    public static final int DESCRIPTIONS_MAX = 25;
+
+    public Picture {
+        descriptions = Collections.unmodifiableSortedMap(new TreeMap<>(descriptions));
+    }
+
+    /**
+     * What the state in memory knows of a file. Its {@link Content} is only on disk.
+     *
+     * @param hash the SHA-256 hash of the content, in hexadecimal
+     */
+    public record File(String hash, int bytes, int width, int height) {
+
+        public static final File NONE = new File("", 0, 0, 0);
+
+        public boolean exists() {
+            return !hash.isEmpty();
+        }
+
+        /** Returns the plan's width as a share of its longer side. A plan without a picture is square. */
+        public double relativeWidth() {
+            return width >= height ? 1 : (double) width / height;
+        }
+
+        public double relativeHeight() {
+            return height >= width ? 1 : (double) height / width;
+        }
+    }
+
+    public record Content(String mediaType, ByteBuffer bytes) {
+
+        public static final Content NONE = new Content("", ByteBuffer.allocate(0));
+
+        /** Returns a view with its own position, so that reading it doesn't change this record. */
+        @Override
+        public ByteBuffer bytes() {
+            return bytes.asReadOnlyBuffer();
+        }
+    }
+
+    public record Upload(File file, Content content) {
+
+        /** Removes the file. */
+        public static final Upload NONE = new Upload(File.NONE, Content.NONE);
+    }
+
+    /**
+     * @param upload the new file; empty to keep the current one
+     * @param descriptions the new descriptions; an empty one is removed
+     */
+    public record Change(Optional<Upload> upload, SortedMap<String, String> descriptions) {
+
+        public Change {
+            descriptions = Collections.unmodifiableSortedMap(new TreeMap<>(descriptions));
+        }
+
+        public Picture applyTo(Picture before) {
+            return new Picture(
+                    upload.map(Upload::file).orElse(before.file()),
+                    PlaceDetails.Change.merge(before.descriptions(), descriptions));
+        }
+    }
+
+    public boolean isEmpty() {
+        return !file.exists() && descriptions.isEmpty();
+    }
+
+    /** Hashes nothing for an empty picture, because older releases must compute the same hash. */
+    public void hashInto(StableHash hash) {
+        if (!isEmpty()) {
+            hash.add(file.hash()).add(file.bytes()).add(file.width()).add(file.height());
+            descriptions.forEach((language, text) -> hash.add(language).add(text));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The description of a branch, an area or the whole library. Renaming doesn't change the id, so records and links stay
+ * valid.
+ *
+ * @param name the display name; if empty, the id is shown
+ * @param floor the floor of an area; may be empty
+ * @param contact the contact for questions; may be empty
+ * @param plan the shapes on an area's floor plan, other than seats
+ * @param library the library-wide details; empty for branches and areas
+ * @param screenOutage the most recent period in which an area needed no code because its screens were offline
+ * @param translatedNames translations of {@code name}, by language tag
+ * @param picture the picture behind an area's floor plan
+ */
+public record PlaceDetails(
+        int number,
+        Scope scope,
+        String name,
+        String floor,
+        String contact,
+        List<PlanShape> plan,
+        SortedMap<LibraryDetail, String> library,
+        Optional<ScreenOutage> screenOutage,
+        SortedMap<String, String> translatedNames,
+        Picture picture)
+        implements PlaceRecord {
+
+    /** The maximum number of translated names of one place. */
+    public static final int NAMES_MAX = 50;
+
+    public PlaceDetails {
+        plan = List.copyOf(plan);
+        library = Collections.unmodifiableSortedMap(new TreeMap<>(library));
+        translatedNames = Collections.unmodifiableSortedMap(new TreeMap<>(translatedNames));
+    }
+
+    /** Creates details without a picture. */
+    public PlaceDetails(
+            int number,
+            Scope scope,
+            String name,
+            String floor,
+            String contact,
+            List<PlanShape> plan,
+            SortedMap<LibraryDetail, String> library,
+            Optional<ScreenOutage> screenOutage,
+            SortedMap<String, String> translatedNames) {
+        this(number, scope, name, floor, contact, plan, library, screenOutage, translatedNames, Picture.NONE);
+    }
+
+    /** Returns empty details for the scope. */
+    public static PlaceDetails empty(int number, Scope scope) {
+        return new PlaceDetails(
+                number, scope, "", "", "", List.of(), new TreeMap<>(), Optional.empty(), new TreeMap<>(), Picture.NONE);
+    }
+
+    /** Returns the untranslated display name, or the id if staff have set no name. */
+    public String displayName() {
+        String id = scope.area().isEmpty() ? scope.branch() : scope.area();
+        return name.isEmpty() ? id : name;
+    }
+
+    /** Returns the display name in a language such as {@code pt-BR}, or else in its base language. */
+    public String displayName(String language) {
+        int baseEnd = language.lastIndexOf('-');
+        return translatedNames.getOrDefault(
+                language, baseEnd < 0 ? displayName() : displayName(language.substring(0, baseEnd)));
+    }
+
+    /**
+     * A period in which the screens of an area were offline.
+     *
+     * @param until empty if they are still offline
+     */
+    public record ScreenOutage(Instant since, Optional<Instant> until) {
+
+        public boolean overlaps(Slot slot) {
+            return slot.overlaps(new Slot(since, until.orElse(Instant.MAX)));
+        }
+    }
+
+    /** Returns when the area's screens went offline, or empty if they are online. */
+    public Optional<Instant> screensOfflineSince() {
+        return screenOutage.filter(outage -> outage.until().isEmpty()).map(ScreenOutage::since);
+    }
+
+    /** Returns whether the audit log shows the library-wide details. */
+    public boolean isAudited() {
+        return library.containsKey(LibraryDetail.AUDITED);
+    }
+
+    public PlaceDetails asAudited() {
+        var marked = new TreeMap<>(library);
+        marked.put(LibraryDetail.AUDITED, "1");
+        return new PlaceDetails(
+                number, scope, name, floor, contact, plan, marked, screenOutage, translatedNames, picture);
+    }
+
+    public PlaceDetails with(ScreenOutage outage) {
+        return new PlaceDetails(
+                number, scope, name, floor, contact, plan, library, Optional.of(outage), translatedNames, picture);
+    }
+
+    public PlaceDetails with(Picture next) {
+        return new PlaceDetails(
+                number, scope, name, floor, contact, plan, library, screenOutage, translatedNames, next);
+    }
+
+    /**
+     * An update to the details of a branch, an area or the library. Absent fields stay unchanged.
+     *
+     * @param library the new values; an empty value removes the detail
+     * @param translatedNames the new translations; an empty name removes the translation
+     */
+    public record Change(
+            Optional<String> name,
+            Optional<String> floor,
+            Optional<String> contact,
+            Optional<List<PlanShape>> plan,
+            SortedMap<LibraryDetail, String> library,
+            SortedMap<String, String> translatedNames) {
+
+        public Change {
+            library = Collections.unmodifiableSortedMap(new TreeMap<>(library));
+            translatedNames = Collections.unmodifiableSortedMap(new TreeMap<>(translatedNames));
+        }
+
+        /** Creates a change without library-wide details or translations. */
+        public Change(
+                Optional<String> name,
+                Optional<String> floor,
+                Optional<String> contact,
+                Optional<List<PlanShape>> plan) {
+            this(name, floor, contact, plan, Collections.emptySortedMap(), Collections.emptySortedMap());
+        }
+
+        /** Returns a copy that also sets the translated names. */
+        public Change with(SortedMap<String, String> names) {
+            return new Change(name, floor, contact, plan, library, names);
+        }
+
+        public PlaceDetails applyTo(PlaceDetails before) {
+            return new PlaceDetails(
+                    before.number(),
+                    before.scope(),
+                    name.orElse(before.name()),
+                    floor.orElse(before.floor()),
+                    contact.orElse(before.contact()),
+                    plan.orElse(before.plan()),
+                    merge(before.library(), library),
+                    before.screenOutage(),
+                    merge(before.translatedNames(), translatedNames),
+                    before.picture());
+        }
+
+        /** Applies changes to texts. An empty text removes its key. */
+        static <K> SortedMap<K, String> merge(SortedMap<K, String> before, SortedMap<K, String> changes) {
+            var set = new TreeMap<>(before);
+            set.putAll(changes);
+            set.values().removeIf(String::isEmpty);
+            return set;
+        }
+    }
+
+    public boolean isEmpty() {
+        return name.isEmpty()
+                && floor.isEmpty()
+                && contact.isEmpty()
+                && plan.isEmpty()
+                && library.isEmpty()
+                && screenOutage.isEmpty()
+                && translatedNames.isEmpty()
+                && picture.isEmpty();
+    }
+}

@@ -1,0 +1,62 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.NamedField;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The languages whose place names have a field of their own, such as {@code name_de}. Level 2 knows only these, so they
+ * keep their encoding. Never add a constant: all other languages are stored by tag.
+ */
+public enum PlaceNameField implements NamedField {
+    EN,
+    DE,
+    ZH;
+
+    /** Returns the names that have a field of their own. */
+    public static SortedMap<PlaceNameField, String> namesWithField(Map<String, String> names) {
+        var fields = new TreeMap<PlaceNameField, String>();
+        for (PlaceNameField each : values()) {
+            if (names.containsKey(each.language())) {
+                fields.put(each, names.get(each.language()));
+            }
+        }
+        return fields;
+    }
+
+    /** Returns the names that have no field of their own, and so need level 3. */
+    public static SortedMap<String, String> namesWithoutField(Map<String, String> names) {
+        var others = new TreeMap<>(names);
+        Stream.of(values()).map(PlaceNameField::language).forEach(others::remove);
+        return others;
+    }
+
+    /** Returns the names from both sources by language tag. */
+    public static SortedMap<String, String> merge(Map<PlaceNameField, String> fields, Map<String, String> others) {
+        var names = new TreeMap<String, String>();
+        fields.forEach((field, name) -> names.put(field.language(), name));
+        names.putAll(others);
+        return names;
+    }
+
+    /** Returns the API field for the name in a language, such as {@code name_de} or {@code names.cy}. */
+    public static String fieldOf(String tag) {
+        return Stream.of(values())
+                .filter(each -> each.language().equals(tag))
+                .map(PlaceNameField::field)
+                .findFirst()
+                .orElse("names." + tag);
+    }
+
+    private String language() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public String field() {
+        return "name_" + language();
+    }
+}

@@ -1,0 +1,72 @@
+package dlsms.core.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The text fields of a user's profile.
+ *
+ * @param texts the values in the order of {@link ProfileField}, without trailing empty ones
+ * @param bouncedAt when a mail server reported that the email address doesn't exist; empty if email is still sent
+ * @param pageLanguage the language in which the user last saw the pages, or an empty string; needs level 4
+ */
+public record Profile(List<String> texts, Optional<Instant> bouncedAt, String pageLanguage) {
+
+    public static final Profile EMPTY = new Profile(List.of(), Optional.empty());
+
+    public Profile {
+        int size = texts.size();
+        while (size > 0 && texts.get(size - 1).isEmpty()) {
+            size -= 1;
+        }
+        texts = List.copyOf(texts.subList(0, size));
+    }
+
+    public Profile(List<String> texts, Optional<Instant> bouncedAt) {
+        this(texts, bouncedAt, "");
+    }
+
+    /**
+     * Creates a profile.
+     *
+     * @param value returns the text of each field, which may be empty
+     */
+    public static Profile of(Function<ProfileField, String> value) {
+        return new Profile(Stream.of(ProfileField.values()).map(value).toList(), Optional.empty());
+    }
+
+    /** Returns the field's text, or an empty string if it is not set. */
+    public String get(ProfileField field) {
+        return field.ordinal() < texts.size() ? texts.get(field.ordinal()) : "";
+    }
+
+    public Profile withBounce(Optional<Instant> moment) {
+        return new Profile(texts, moment, pageLanguage);
+    }
+
+    public Profile withPageLanguage(String tag) {
+        return new Profile(texts, bouncedAt, tag);
+    }
+
+    /** Returns the language that was set for messages, or else that of the pages, or else an empty string. */
+    public String messageLanguage() {
+        String chosen = get(ProfileField.LANGUAGE);
+        return chosen.isEmpty() ? pageLanguage : chosen;
+    }
+
+    /**
+     * Applies changes. The bounce flag stays set until the address changes, so a nightly import can't re-enable email.
+     */
+    public Profile with(Map<ProfileField, String> changes) {
+        if (changes.isEmpty()) {
+            return this;
+        }
+        Profile next = of(field -> changes.containsKey(field) ? field.clean(changes.get(field)) : get(field))
+                .withPageLanguage(pageLanguage);
+        return next.get(ProfileField.EMAIL).equals(get(ProfileField.EMAIL)) ? next.withBounce(bouncedAt) : next;
+    }
+}

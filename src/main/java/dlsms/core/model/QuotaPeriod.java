@@ -1,0 +1,80 @@
+package dlsms.core.model;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.MonthDay;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A period over which the library can limit how much a user reserves. Accounts store their usage per period. */
+public enum QuotaPeriod {
+    WEEK(BookingRule.WEEK_MINUTES_MAX, BookingRule.WEEK_RESERVATIONS_MAX, 7),
+    MONTH(BookingRule.MONTH_MINUTES_MAX, BookingRule.MONTH_RESERVATIONS_MAX, 31),
+    TERM(BookingRule.TERM_MINUTES_MAX, BookingRule.TERM_RESERVATIONS_MAX, 366);
+
+    public static final List<QuotaPeriod> ALL = List.of(values());
+
+    private final BookingRule minutesRule;
+    private final BookingRule reservationsRule;
+    private final int daysMax;
+
+    QuotaPeriod(BookingRule minutesRule, BookingRule reservationsRule, int daysMax) {
+        this.minutesRule = minutesRule;
+        this.reservationsRule = reservationsRule;
+        this.daysMax = daysMax;
+    }
+
+    /** Returns the rules that set a quota for a day or for any of these periods. */
+    public static Stream<BookingRule> quotaRules() {
+        return Stream.concat(
+                Stream.of(BookingRule.DAY_MINUTES_MAX, BookingRule.DAY_RESERVATIONS_MAX),
+                ALL.stream().flatMap(period -> Stream.of(period.minutesRule, period.reservationsRule)));
+    }
+
+    /** Returns a duration that is longer than a day and than any period for which the rules set a quota. */
+    public static Duration retentionFor(BookingRules rules) {
+        int days = ALL.stream()
+                .filter(period -> period.isLimitedBy(rules))
+                .mapToInt(period -> period.daysMax)
+                .max()
+                .orElse(1);
+        return Duration.ofDays(days + 1L);
+    }
+
+    public BookingRule minutesRule() {
+        return minutesRule;
+    }
+
+    public BookingRule reservationsRule() {
+        return reservationsRule;
+    }
+
+    public boolean isLimitedBy(BookingRules rules) {
+        return rules.has(minutesRule) || rules.has(reservationsRule);
+    }
+
+    /** Returns the first and the last day of the period to which a day belongs. */
+    public RuleTerms.Days containing(LocalDate day, BookingRules rules) {
+        return switch (this) {
+            case WEEK -> {
+                int weekStart = rules.has(BookingRule.WEEK_START) ? rules.get(BookingRule.WEEK_START) : 1;
+                LocalDate first = day.minusDays(Math.floorMod(day.getDayOfWeek().getValue() - weekStart, 7));
+                yield new RuleTerms.Days(first, first.plusDays(6));
+            }
+            case MONTH -> new RuleTerms.Days(day.withDayOfMonth(1), day.withDayOfMonth(day.lengthOfMonth()));
+            case TERM -> termContaining(day, rules);
+        };
+    }
+
+    private static RuleTerms.Days termContaining(LocalDate day, BookingRules rules) {
+        var starts = new TreeSet<LocalDate>();
+        for (String item :
+                RuleTextFormat.items(rules.text(BookingRule.TERM_STARTS).orElse("01-01"))) {
+            MonthDay start = RuleTextFormat.parseDayOfYear(item).orElseThrow();
+            IntStream.rangeClosed(-1, 1).forEach(years -> starts.add(start.atYear(day.getYear() + years)));
+        }
+        return new RuleTerms.Days(starts.floor(day), starts.higher(day).minusDays(1));
+    }
+}

@@ -1,0 +1,278 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A user's reservation of a seat for a time slot.
+ *
+ * @param created the time stamp of the log entry that created the reservation
+ * @param checkedIn the time of the check-in, if any
+ * @param checkInDeadline if CONFIRMED: when the seat is released without a check-in; empty means {@link
+ *     Policy#noShowGrace} after the start. If CHECKED_IN: the end of a break; empty means the user is present
+ */
+public record Reservation(
+        ReservationId id,
+        UserId user,
+        SeatId seat,
+        Slot slot,
+        Status status,
+        Instant created,
+        Optional<Instant> checkedIn,
+        Optional<Instant> checkInDeadline,
+        ReservationDetails details)
+        implements StateRecord {
+
+    /** The user of imported history that belongs to no account. */
+    public static final UserId ANONYMOUS_USER = new UserId(0);
+
+    public boolean isAnonymous() {
+        return user.equals(ANONYMOUS_USER);
+    }
+
+    @Override
+    public int number() {
+        return id.value();
+    }
+
+    /** CONFIRMED → CHECKED_IN → COMPLETED; CONFIRMED → NO_SHOW; CONFIRMED or CHECKED_IN → CANCELLED. */
+    public enum Status {
+        CONFIRMED,
+        CHECKED_IN,
+        COMPLETED,
+        CANCELLED,
+        NO_SHOW;
+
+        /** Returns whether a reservation with this status occupies its seat during its slot. */
+        public boolean occupiesSeat() {
+            return this != CANCELLED && this != NO_SHOW;
+        }
+
+        /** Returns whether the reservation is still active: confirmed or checked in. */
+        public boolean isOpen() {
+            return this == CONFIRMED || this == CHECKED_IN;
+        }
+
+        /** Returns the status that follows when the deadline passes; see {@link Policy#dueAt}. */
+        Status afterDeadline() {
+            return switch (this) {
+                case CONFIRMED -> NO_SHOW;
+                case CHECKED_IN -> COMPLETED;
+                case COMPLETED, CANCELLED, NO_SHOW -> this;
+            };
+        }
+    }
+
+    /** Returns a copy with a different status. Who was present is not kept after the end. */
+    public Reservation with(Status next) {
+        ReservationDetails kept = next.isOpen() || party().present().isEmpty() && !party().guestLeftLast()
+                ? details
+                : details.with(party().withPresent(List.of()).withGuestLeftLast(false));
+        return new Reservation(id, user, seat, slot, next, created, checkedIn, checkInDeadline, kept);
+    }
+
+    public Reservation withCheckInDeadline(Optional<Instant> moment) {
+        return new Reservation(id, user, seat, slot, status, created, checkedIn, moment, details);
+    }
+
+    /** Returns a copy with other details. */
+    public Reservation with(ReservationDetails other) {
+        return new Reservation(id, user, seat, slot, status, created, checkedIn, checkInDeadline, other);
+    }
+
+    /** Returns the id of the stay, which is the id of its first reservation. */
+    public ReservationId stayId() {
+        return ReservationDetails.Origin.of(this).id();
+    }
+
+    /** Returns the newest of the given reservations that belongs to the same stay. */
+    public Optional<Reservation> latestOfStay(Collection<Reservation> others) {
+        return others.stream()
+                .filter(each -> each.stayId().equals(stayId()))
+                .max(Comparator.comparing(Reservation::id));
+    }
+
+    /** Returns whether both reservations belong to one series. */
+    public boolean isInSeriesWith(Reservation other) {
+        return details.series().isPresent() && details.series().equals(other.details.series());
+    }
+
+    /** Returns the time from the start of the stay to the end of this reservation. */
+    public Slot staySlot() {
+        return details.stay().start().map(start -> new Slot(start, slot.end())).orElse(slot);
+    }
+
+    /** Returns whether a later reservation continues the stay, and counts for it in reports. */
+    public boolean isContinued() {
+        return details.stay().continued();
+    }
+
+    /** Returns the start, or the time of creation if the reservation was made after its start. */
+    public Instant usableFrom() {
+        return created.isAfter(slot.start()) ? created : slot.start();
+    }
+
+    /** Returns the part of the slot that counts towards quotas, unless the whole reservation is uncounted. */
+    public Slot countedSlot() {
+        return details.countedFrom().map(slot::from).orElse(slot);
+    }
+
+    /** Returns the time from an early check-in to the start, while the reservation is checked in. */
+    public Optional<Slot> earlyUse() {
+        return status == Status.CHECKED_IN
+                ? checkedIn.filter(slot.start()::isAfter).map(since -> new Slot(since, slot.start()))
+                : Optional.empty();
+    }
+
+    /** Returns the host and the guests who have confirmed. */
+    public List<UserId> members() {
+        return Stream.concat(Stream.of(user), party().confirmedGuests().stream())
+                .toList();
+    }
+
+    public boolean isCheckedInByGate() {
+        return status == Status.CHECKED_IN && details.proof().equals(Optional.of(Proof.GATE));
+    }
+
+    /** Returns whether the user is on a break. */
+    public boolean isAway() {
+        return status == Status.CHECKED_IN && checkInDeadline.isPresent();
+    }
+
+    /** Returns whether the seat was reported as empty and the user has not returned yet. */
+    public boolean isReportedEmpty() {
+        return isAway()
+                && details.emptyReport()
+                        .filter(ReservationDetails.EmptyReport::isOpen)
+                        .isPresent();
+    }
+
+    public Reservation withGuestLeftLast(boolean isSet) {
+        return party().guestLeftLast() == isSet ? this : with(details.with(party().withGuestLeftLast(isSet)));
+    }
+
+    /** Returns a copy in which the user has returned from a break or a reported absence. */
+    public Reservation afterReturn() {
+        Reservation returned = withCheckInDeadline(Optional.empty()).withoutExcuse();
+        return details.emptyReport()
+                .map(report ->
+                        returned.with(returned.details.with(new ReservationDetails.EmptyReport(report.time(), false))))
+                .orElse(returned);
+    }
+
+    /** Returns a copy without what excused the host for a break that is over. */
+    public Reservation withoutExcuse() {
+        return party().guestRemoval()
+                .map(removal -> with(details.with(party().with(removal.withHostLeft(Optional.empty())))))
+                .orElse(this)
+                .withGuestLeftLast(false);
+    }
+
+    /**
+     * Returns whether this reservation, and hence all lower-numbered ones, was created before {@code moment}. Always
+     * false for an imported reservation, which was created long before it got its number.
+     */
+    public boolean wasNumberedBefore(Instant moment) {
+        return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
+    }
+
+    public boolean hasRoomAnswer() {
+        return !details.roomAnswer().isEmpty();
+    }
+
+    public Reservation withoutRoomAnswer() {
+        return hasRoomAnswer() ? with(details.withRoomAnswer("")) : this;
+    }
+
+    public Party party() {
+        return details.party();
+    }
+
+    /** Returns whether the reservation is waiting for guests to confirm or for staff to approve. */
+    public boolean isPending() {
+        return status == Status.CONFIRMED && party().deadline().isPresent();
+    }
+
+    /** Returns whether the reservation will be checked in at its start without any action. */
+    public boolean startsAutomatically() {
+        return status == Status.CONFIRMED && details.noCheckIn() && !isPending();
+    }
+
+    public boolean awaitsApproval() {
+        return status == Status.CONFIRMED && party().approveBy().isPresent();
+    }
+
+    /**
+     * Returns until when the room is kept for staff to decide, although nobody checks in. Empty for a stay that moved
+     * here after its start, because users could otherwise renew their check-in deadline by moving in and out.
+     */
+    public Optional<Instant> heldForApprovalUntil() {
+        return details.stay().start().isEmpty() ? party().approveBy() : Optional.empty();
+    }
+
+    /** Returns the reservation as reports count it: if it was cancelled while in use, it was completed at that time. */
+    public Reservation asUsed() {
+        return status == Status.CANCELLED && checkedIn.isPresent()
+                ? details.stay().relinquishedAt().map(this::endedAt).orElse(this)
+                : this;
+    }
+
+    /** Returns a copy that ends early at {@code moment}, freeing the unused time. */
+    public Reservation endedAt(Instant moment) {
+        if (!moment.isAfter(slot.start())) {
+            return with(Status.CANCELLED);
+        }
+        Instant end = moment.isBefore(slot.end()) ? moment : slot.end();
+        return withEnd(end).withCheckInDeadline(Optional.empty()).with(Status.COMPLETED);
+    }
+
+    /** Returns the reservation's state after its deadline or end has passed. */
+    public Reservation afterDeadline(Instant now) {
+        if (!isAway()) {
+            return with(isPending() ? Status.CANCELLED : status.afterDeadline());
+        }
+        return now.isBefore(slot.end()) ? endedAt(now) : endedAt(slot.end());
+    }
+
+    /** Returns a copy with a different number. */
+    public Reservation withId(ReservationId number) {
+        return new Reservation(number, user, seat, slot, status, created, checkedIn, checkInDeadline, details);
+    }
+
+    /** Returns a copy with a different end. */
+    public Reservation withEnd(Instant end) {
+        return withSlot(new Slot(slot.start(), end));
+    }
+
+    /** Returns a copy with a different time slot. */
+    public Reservation withSlot(Slot other) {
+        return new Reservation(id, user, seat, other, status, created, checkedIn, checkInDeadline, details);
+    }
+
+    /** Returns a copy with the status CONFIRMED and without a check-in. */
+    public Reservation asConfirmed() {
+        ReservationDetails unproven = details.withProof(Optional.empty());
+        return new Reservation(
+                id, user, seat, slot, Status.CONFIRMED, created, Optional.empty(), checkInDeadline, unproven);
+    }
+
+    /** Returns a copy that was checked in at {@code moment}. */
+    public Reservation checkedInAt(Instant moment) {
+        return new Reservation(
+                id, user, seat, slot, Status.CHECKED_IN, created, Optional.of(moment), Optional.empty(), details);
+    }
+
+    /** Returns a copy that was checked in at {@code moment} with the given proof of presence. */
+    public Reservation checkedInAt(Instant moment, Optional<Proof> proof) {
+        return checkedInAt(moment).with(details.withProof(proof));
+    }
+}

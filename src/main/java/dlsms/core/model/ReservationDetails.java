@@ -1,0 +1,247 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Optional reservation properties; all need at least level 2. Add new fields here, because reservation copies and the
+ * compact in-memory form carry this record over unchanged.
+ *
+ * @param origin present if the reservation continues another one, after a move or a late proof of presence
+ * @param proof the proof of presence given at check-in
+ * @param uncounted true if usage limits ignore the reservation, because it was imported or the user sat down without
+ *     reserving
+ * @param source present if the reservation was imported at level 3 or later
+ * @param emptyReport the latest report that the seat is empty
+ * @param series the id of the first of several reservations that were made in one step; needs level 3
+ * @param interrupted true if the library or a fault changed or ended the stay, so that limits on the number of
+ *     reservations ignore it; needs level 3
+ * @param extensions how often the user has extended the stay after its start; needs level 3
+ * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
+ * @param problem the user's latest report of a problem with this reservation's seat
+ * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string; needs level 3
+ * @param countedFrom the end of an uncounted reservation that its user then extended. Quotas count only the time after
+ *     it; needs level 4
+ */
+public record ReservationDetails(
+        Optional<Origin> origin,
+        Optional<Proof> proof,
+        boolean uncounted,
+        Optional<ImportSource> source,
+        Optional<EmptyReport> emptyReport,
+        Party party,
+        Stay stay,
+        Optional<ReservationId> series,
+        boolean interrupted,
+        int extensions,
+        boolean noCheckIn,
+        Optional<SeatProblem> problem,
+        String roomAnswer,
+        Optional<Instant> countedFrom) {
+
+    /** The default details. Nearly all reservations share this instance. */
+    public static final ReservationDetails DEFAULT = new ReservationDetails(
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Party.NONE,
+            Stay.WHOLE,
+            Optional.empty(),
+            false,
+            0,
+            false,
+            Optional.empty(),
+            "",
+            Optional.empty());
+
+    /** Creates details without {@code countedFrom}. */
+    public ReservationDetails(
+            Optional<Origin> origin,
+            Optional<Proof> proof,
+            boolean uncounted,
+            Optional<ImportSource> source,
+            Optional<EmptyReport> emptyReport,
+            Party party,
+            Stay stay,
+            Optional<ReservationId> series,
+            boolean interrupted,
+            int extensions,
+            boolean noCheckIn,
+            Optional<SeatProblem> problem,
+            String roomAnswer) {
+        this(
+                origin,
+                proof,
+                uncounted,
+                source,
+                emptyReport,
+                party,
+                stay,
+                series,
+                interrupted,
+                extensions,
+                noCheckIn,
+                problem,
+                roomAnswer,
+                Optional.empty());
+    }
+
+    /** The original reservation, before any moves. Each move creates a reservation with a new number. */
+    public record Origin(ReservationId id, Instant created) {
+
+        /** Returns the reservation's origin. A reservation that was never moved is its own origin. */
+        public static Origin of(Reservation reservation) {
+            return reservation.details().origin().orElseGet(() -> new Origin(reservation.id(), reservation.created()));
+        }
+    }
+
+    /**
+     * A report that the seat is empty.
+     *
+     * @param isOpen true if the user has not returned since the report
+     */
+    public record EmptyReport(Instant time, boolean isOpen) {}
+
+    /** Returns the details of the reservation that continues {@code before}. */
+    public static ReservationDetails movedFrom(Reservation before) {
+        return before.details().copyWith(copy -> {
+            copy.origin = Optional.of(Origin.of(before));
+            copy.source = Optional.empty();
+            copy.emptyReport = Optional.empty();
+            copy.stay = Stay.WHOLE;
+            copy.interrupted = false;
+            copy.problem = Optional.empty();
+        });
+    }
+
+    public ReservationDetails withProof(Optional<Proof> other) {
+        return copyWith(copy -> copy.proof = other);
+    }
+
+    public ReservationDetails withUncounted(boolean other) {
+        return copyWith(copy -> copy.uncounted = other);
+    }
+
+    public ReservationDetails withSource(Optional<ImportSource> other) {
+        return copyWith(copy -> copy.source = other);
+    }
+
+    public ReservationDetails with(EmptyReport other) {
+        return copyWith(copy -> copy.emptyReport = Optional.of(other));
+    }
+
+    public ReservationDetails with(Party other) {
+        return copyWith(copy -> copy.party = other);
+    }
+
+    public ReservationDetails with(Stay other) {
+        return copyWith(copy -> copy.stay = other);
+    }
+
+    public ReservationDetails withSeries(Optional<ReservationId> other) {
+        return copyWith(copy -> copy.series = other);
+    }
+
+    public ReservationDetails withInterrupted(boolean other) {
+        return copyWith(copy -> copy.interrupted = other);
+    }
+
+    public ReservationDetails withExtensions(int other) {
+        return copyWith(copy -> copy.extensions = other);
+    }
+
+    public ReservationDetails withNoCheckIn(boolean other) {
+        return copyWith(copy -> copy.noCheckIn = other);
+    }
+
+    public ReservationDetails with(SeatProblem other) {
+        return copyWith(copy -> copy.problem = Optional.of(other));
+    }
+
+    public ReservationDetails withRoomAnswer(String other) {
+        return copyWith(copy -> copy.roomAnswer = other);
+    }
+
+    public ReservationDetails withCountedFrom(Optional<Instant> other) {
+        return copyWith(copy -> copy.countedFrom = other);
+    }
+
+    private ReservationDetails copyWith(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        var result = new ReservationDetails(
+                copy.origin,
+                copy.proof,
+                copy.uncounted,
+                copy.source,
+                copy.emptyReport,
+                copy.party,
+                copy.stay,
+                copy.series,
+                copy.interrupted,
+                copy.extensions,
+                copy.noCheckIn,
+                copy.problem,
+                copy.roomAnswer,
+                copy.countedFrom);
+        return result.equals(this) ? this : result;
+    }
+
+    /** A mutable copy, so that each method names only the fields that it changes. */
+    private final class Copy {
+        Optional<Origin> origin = origin();
+        Optional<Proof> proof = proof();
+        boolean uncounted = uncounted();
+        Optional<ImportSource> source = source();
+        Optional<EmptyReport> emptyReport = emptyReport();
+        Party party = party();
+        Stay stay = stay();
+        Optional<ReservationId> series = series();
+        boolean interrupted = interrupted();
+        int extensions = extensions();
+        boolean noCheckIn = noCheckIn();
+        Optional<SeatProblem> problem = problem();
+        String roomAnswer = roomAnswer();
+        Optional<Instant> countedFrom = countedFrom();
+    }
+
+    /** Hashes only the fields that are set, because older releases must compute the same hash. */
+    public void hashInto(StableHash hash) {
+        origin.ifPresent(first -> hash.add("origin").add(first.id().value()).add(Micros.of(first.created())));
+        proof.ifPresent(kind -> hash.add(kind.name()));
+        if (uncounted) {
+            hash.add("uncounted");
+        }
+        source.ifPresent(imported -> imported.hashInto(hash));
+        emptyReport.ifPresent(
+                latest -> hash.add("report").add(Micros.of(latest.time())).add(latest.isOpen()));
+        if (!party.equals(Party.NONE)) {
+            party.hashInto(hash);
+        }
+        if (!stay.equals(Stay.WHOLE)) {
+            stay.hashInto(hash);
+        }
+        series.ifPresent(first -> hash.add("series").add(first.value()));
+        if (interrupted) {
+            hash.add("interrupted");
+        }
+        if (extensions > 0) {
+            hash.add("extensions").add(extensions);
+        }
+        if (noCheckIn) {
+            hash.add("no check-in");
+        }
+        problem.ifPresent(latest -> hash.add(latest.kind().name()).add(Micros.of(latest.time())));
+        countedFrom.ifPresent(from -> hash.add("counted from").add(Micros.of(from)));
+        if (!roomAnswer.isEmpty()) {
+            hash.add("room answer").add(roomAnswer);
+        }
+    }
+}

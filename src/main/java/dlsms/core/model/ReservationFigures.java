@@ -1,0 +1,130 @@
+package dlsms.core.model;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.value.Figure;
+import dlsms.core.model.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Computes the {@link Figure} amounts for one area's reservations. Reports and totals both use this class, so deleting
+ * reservations doesn't change a report. A reservation counts towards its start day; its minutes count towards the day
+ * and hour in which they fall.
+ *
+ * @param now the current time, up to which a seat can count as used
+ */
+public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally tally) {
+
+    /** The alternative check-in deadlines that reports evaluate, in minutes. */
+    public static final List<Integer> CHECK_IN_DEADLINE_MINUTES = List.of(5, 10, 15, 20, 30, 45, 60);
+
+    private static final int SECONDS_PER_MINUTE = 60;
+    private static final int SECONDS_PER_HOUR = 3_600;
+
+    public void add(Reservation stored) {
+        Reservation reservation = stored.asUsed();
+        LocalDate day = calendar.day(reservation.slot().start());
+        count(day, reservation, Figure.RESERVATIONS, 0);
+        if (reservation.status() != Reservation.Status.CANCELLED) {
+            tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
+        }
+        // Ignore the time before the reservation was created: it may belong to another user's no-show.
+        var slot = new Slot(reservation.usableFrom(), reservation.slot().end());
+        switch (reservation.status()) {
+            case CANCELLED -> count(day, reservation, Figure.CANCELLED, 0);
+            case NO_SHOW -> addNoShow(day, reservation, slot);
+            case CONFIRMED -> addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+            case CHECKED_IN, COMPLETED -> addUse(day, reservation, slot);
+        }
+    }
+
+    /** Counts a stay once, with its last reservation. */
+    private void count(LocalDate day, Reservation reservation, Figure figure, int key) {
+        if (!reservation.isContinued()) {
+            tally.add(day, figure, key, 1);
+        }
+    }
+
+    private void addNoShow(LocalDate day, Reservation reservation, Slot slot) {
+        Instant released = Policy.DEFAULT
+                .releasedAt(reservation.asConfirmed())
+                .filter(due -> due.isBefore(slot.end()))
+                .orElse(slot.end());
+        var kept = new Slot(slot.start(), released);
+        long seconds = kept.length().toSeconds();
+        tally.add(day, Figure.NO_SHOWS, 0, 1);
+        addIfPositive(day, Figure.NO_SHOW_SECONDS, 0, seconds);
+        addIfPositive(day, Figure.NO_SHOW_BOOKED_SECONDS, 0, slot.length().toSeconds());
+        for (int limit : CHECK_IN_DEADLINE_MINUTES) {
+            addIfPositive(day, Figure.FREED_SECONDS, limit, seconds - (long) limit * SECONDS_PER_MINUTE);
+        }
+        addTime(kept, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+    }
+
+    private void addUse(LocalDate day, Reservation reservation, Slot slot) {
+        count(day, reservation, Figure.USED, 0);
+        reservation.details().proof().ifPresent(proof -> count(day, reservation, Figure.PROVEN, proof.ordinal()));
+        // An early check-in counts only from the start, because the seat may be someone else's until then.
+        Instant arrival = later(slot.start(), reservation.checkedIn().orElse(slot.start()));
+        Duration delay = Duration.between(slot.start(), arrival);
+        for (int limit : CHECK_IN_DEADLINE_MINUTES) {
+            if (delay.compareTo(Duration.ofMinutes(limit)) > 0) {
+                tally.add(day, Figure.LATE_CHECK_INS, limit, 1);
+            }
+        }
+        addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+        addTime(new Slot(arrival, earlier(slot.end(), now)), Figure.USED_MINUTES, Figure.USED_CHANGES);
+    }
+
+    /** Splits the slot at midnight, so that each day's occupancy changes sum to zero. */
+    private void addTime(Slot slot, Figure minutes, Figure changes) {
+        for (LocalDate day = calendar.day(slot.start());
+                calendar.startOfDay(day).isBefore(slot.end());
+                day = day.plusDays(1)) {
+            Instant begin = calendar.startOfDay(day);
+            Slot part = slot.intersection(new Slot(begin, calendar.startOfDay(day.plusDays(1))));
+            int first = (int) Duration.between(begin, part.start()).toMinutes();
+            int last = (int) Duration.between(begin, part.end()).toMinutes();
+            if (first < last) {
+                tally.add(day, changes, first, 1);
+                tally.add(day, changes, last, -1);
+            }
+            forEachHour(
+                    calendar,
+                    part,
+                    (local, length) -> addIfPositive(local.toLocalDate(), minutes, local.getHour(), length));
+        }
+    }
+
+    /** Splits the slot at full hours of local time, and passes each part's local start and length in minutes. */
+    public static void forEachHour(Calendar calendar, Slot slot, ObjLongConsumer<LocalDateTime> consumer) {
+        Instant from = slot.start();
+        while (from.isBefore(slot.end())) {
+            LocalDateTime local = calendar.toLocal(from);
+            Instant nextHour = from.plusSeconds(
+                            SECONDS_PER_HOUR - (long) SECONDS_PER_MINUTE * local.getMinute() - local.getSecond())
+                    .minusNanos(local.getNano());
+            Instant next = earlier(nextHour, slot.end());
+            consumer.accept(local, Duration.between(from, next).toMinutes());
+            from = next;
+        }
+    }
+
+    private void addIfPositive(LocalDate day, Figure figure, int key, long amount) {
+        if (amount > 0) {
+            tally.add(day, figure, key, amount);
+        }
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+}

@@ -1,0 +1,115 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.StableHash;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The sessions of one user that have ended for good, from level 4 on. A session is identified by the microsecond of its
+ * sign-in.
+ *
+ * @param sessions the sessions that were ended individually, in the order of their sign-in
+ * @param allUntil every session that began until then has ended
+ * @param universityUntil every session that began through the university until then has ended
+ * @param persistentUntil every session that stays signed in and began until then has ended
+ * @param rightsLostAt when the account last lost all its rights, which a strict installation needs to know
+ */
+public record RevokedSessions(
+        List<Session> sessions,
+        Instant allUntil,
+        Instant universityUntil,
+        Instant persistentUntil,
+        Instant rightsLostAt) {
+
+    public static final RevokedSessions NONE =
+            new RevokedSessions(List.of(), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+
+    /** The maximum number of entries. Beyond it the oldest one is dropped, and all sessions before it end too. */
+    public static final int SESSIONS_MAX = 500;
+
+    /** An account with permissions must sign in again after this time, even with "Stay signed in". */
+    private static final Duration SIGN_IN_AGE_MAX = Duration.ofHours(24);
+
+    /** @param expiresAt when the last token of the session has expired */
+    public record Session(Instant signIn, Instant expiresAt) {}
+
+    public RevokedSessions {
+        sessions = List.copyOf(sessions);
+    }
+
+    /** Adds a session, and drops those whose tokens have expired. */
+    public RevokedSessions with(Session ended, Instant now) {
+        return merge(
+                new RevokedSessions(List.of(ended), allUntil, universityUntil, persistentUntil, rightsLostAt), now);
+    }
+
+    /** Adds the sessions that an account's state excludes, so that they stay ended when that state is over. */
+    public RevokedSessions afterChange(User before, User after, Instant now) {
+        boolean endsUniversity = before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword();
+        boolean endsPersistent = needsDailySignIn(before) && !needsDailySignIn(after);
+        boolean losesRights = !before.rights().isNone() && after.rights().isNone();
+        return new RevokedSessions(
+                sessions,
+                allUntil,
+                endsUniversity ? later(universityUntil, now) : universityUntil,
+                endsPersistent ? later(persistentUntil, now.minus(SIGN_IN_AGE_MAX)) : persistentUntil,
+                losesRights ? later(rightsLostAt, now) : rightsLostAt);
+    }
+
+    private static boolean needsDailySignIn(User user) {
+        return !user.rights().isNone() || user.lifecycle().endedByStaff();
+    }
+
+    /** Returns the sessions that have ended in either record. */
+    public RevokedSessions merge(RevokedSessions other, Instant now) {
+        var ends = new TreeMap<Instant, Instant>();
+        Stream.concat(sessions.stream(), other.sessions.stream())
+                .filter(each -> now.isBefore(each.expiresAt()))
+                .forEach(each -> ends.merge(each.signIn(), each.expiresAt(), RevokedSessions::later));
+        Instant all = later(allUntil, other.allUntil);
+        while (ends.size() > SESSIONS_MAX) {
+            all = later(all, ends.pollFirstEntry().getKey());
+        }
+        return new RevokedSessions(
+                ends.entrySet().stream()
+                        .map(each -> new Session(each.getKey(), each.getValue()))
+                        .toList(),
+                all,
+                later(universityUntil, other.universityUntil),
+                later(persistentUntil, other.persistentUntil),
+                later(rightsLostAt, other.rightsLostAt));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    public boolean contains(Instant signIn, boolean byUniversity, boolean staysSignedIn) {
+        if (!signIn.isAfter(allUntil)
+                || byUniversity && !signIn.isAfter(universityUntil)
+                || staysSignedIn && !signIn.isAfter(persistentUntil)) {
+            return true;
+        }
+        return contains(signIn);
+    }
+
+    /** Returns whether the session was ended individually. */
+    public boolean contains(Instant signIn) {
+        return Collections.binarySearch(sessions, new Session(signIn, signIn), Comparator.comparing(Session::signIn))
+                >= 0;
+    }
+
+    void hashInto(StableHash hash) {
+        sessions.forEach(each -> hash.add(Micros.of(each.signIn())).add(Micros.of(each.expiresAt())));
+        hash.add(Micros.of(allUntil))
+                .add(Micros.of(universityUntil))
+                .add(Micros.of(persistentUntil))
+                .add(Micros.of(rightsLostAt));
+    }
+}

@@ -1,0 +1,60 @@
+package dlsms.core.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The seats and users to which a setting applies.
+ *
+ * @param branch a branch, or empty for the whole library
+ * @param area an area, or empty for the whole branch
+ * @param group a group of users, or empty for everybody
+ */
+public record Scope(String branch, String area, String group) implements Comparable<Scope> {
+
+    public static final Scope ALL = new Scope("", "");
+
+    /** Creates a scope that applies to all users. */
+    public Scope(String branch, String area) {
+        this(branch, area, "");
+    }
+
+    /** Returns the scope of the seat's area. */
+    public static Scope of(Seat seat) {
+        return new Scope(seat.branch(), seat.area());
+    }
+
+    /** Returns a copy of this scope restricted to a user group. */
+    public Scope of(String userGroup) {
+        return new Scope(branch, area, userGroup);
+    }
+
+    /** Returns this scope followed by its enclosing scopes. Scopes for a group come before those for everybody. */
+    public List<Scope> narrowestFirst() {
+        List<Scope> places = branch.isEmpty()
+                ? List.of(ALL)
+                : area.isEmpty() ? List.of(new Scope(branch, ""), ALL) : List.of(of(""), new Scope(branch, ""), ALL);
+        return group.isEmpty()
+                ? places
+                : Stream.concat(places.stream().map(place -> place.of(group)), places.stream())
+                        .toList();
+    }
+
+    /** Returns whether the seat is in this scope. */
+    public boolean contains(Seat seat) {
+        return encloses(of(seat));
+    }
+
+    /** Returns whether this scope contains all seats of the other scope. */
+    public boolean encloses(Scope other) {
+        return (branch.isEmpty() || branch.equals(other.branch)) && (area.isEmpty() || area.equals(other.area));
+    }
+
+    @Override
+    public int compareTo(Scope other) {
+        // Written without a Comparator for speed: each command compares scopes many times.
+        int order = branch.compareTo(other.branch);
+        order = order == 0 ? area.compareTo(other.area) : order;
+        return order == 0 ? group.compareTo(other.group) : order;
+    }
+}

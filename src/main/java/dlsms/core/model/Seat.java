@@ -1,0 +1,164 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A seat and its equipment.
+ *
+ * @param maintenance true if the seat is closed until further notice
+ * @param label the label on the desk; may be empty
+ * @param details further properties, which are the defaults for most seats
+ */
+public record Seat(
+        SeatId id,
+        String branch,
+        String area,
+        boolean power,
+        boolean monitor,
+        boolean maintenance,
+        String label,
+        SeatDetails details)
+        implements StateRecord {
+
+    public static final String POWER = "power";
+    public static final String MONITOR = "monitor";
+
+    @Override
+    public int number() {
+        return id.value();
+    }
+
+    /** Returns the seat's display name: its label, or its number if it has no label. */
+    public String displayName() {
+        return label.isEmpty() ? id.toString() : label;
+    }
+
+    /** Returns the names of all features, including power and a monitor, as they appear in the API. */
+    public List<String> features() {
+        List<String> names = new ArrayList<>();
+        if (power) {
+            names.add(POWER);
+        }
+        if (monitor) {
+            names.add(MONITOR);
+        }
+        details.features().forEach(feature -> names.add(feature.field()));
+        return names;
+    }
+
+    /**
+     * Returns the distance to a seat of the same area on the floor plan. Seats without a position are further away than
+     * all others, in the order of their numbers.
+     */
+    public double distanceTo(Seat other, Picture.File picture) {
+        return details.position().isPresent() && other.details.position().isPresent()
+                ? details.position().get().distanceTo(other.details.position().get(), picture)
+                : 2 * SeatDetails.Position.MAX + Math.abs(number() - other.number());
+    }
+
+    /** Returns the distance on a plan without a picture. */
+    public double distanceTo(Seat other) {
+        return distanceTo(other, Picture.File.NONE);
+    }
+
+    /** Returns whether the seat is a group room. */
+    public boolean isRoom() {
+        return details.features().contains(SeatFeature.GROUP_ROOM);
+    }
+
+    /** Returns whether the seat is a room or another place for several people. */
+    public boolean isShared() {
+        return isRoom() || details.people() > 1;
+    }
+
+    public boolean isAccessible() {
+        return details.features().contains(SeatFeature.ACCESSIBLE);
+    }
+
+    /** Returns whether the seat is closed or lent during any part of the slot. */
+    public boolean isClosed(Slot slot) {
+        return maintenance || closureIn(slot).isPresent() || lentPeriodIn(slot).isPresent();
+    }
+
+    /** Returns the first closure that overlaps the slot. */
+    public Optional<Slot> closureIn(Slot slot) {
+        return details.closings().isEmpty()
+                ? Optional.empty()
+                : details.closings().stream()
+                        .map(SeatDetails.Closure::slot)
+                        .filter(slot::overlaps)
+                        .findFirst();
+    }
+
+    /** Returns the period of the closure that this seat has and its earlier version {@code before} lacks. */
+    public Optional<Slot> closureAddedSince(Seat before) {
+        return details.closings().stream()
+                .map(SeatDetails.Closure::slot)
+                .filter(slot -> before.details.closings().stream()
+                        .noneMatch(old -> old.slot().equals(slot)))
+                .findFirst();
+    }
+
+    /** Returns the first loan or allocation period that overlaps the slot. */
+    public Optional<Slot> lentPeriodIn(Slot slot) {
+        return details.lent().isEmpty()
+                ? Optional.empty()
+                : details.lent().stream().filter(slot::overlaps).findFirst();
+    }
+
+    public Seat withLentPeriods(List<Slot> times) {
+        return with(details.closings(), times, details.report(), details.picture());
+    }
+
+    public Seat withClosures(List<SeatDetails.Closure> closures) {
+        return with(closures, details.lent(), details.report(), details.picture());
+    }
+
+    public Seat with(Optional<SeatReport> report) {
+        return with(details.closings(), details.lent(), report, details.picture());
+    }
+
+    public Seat with(Picture picture) {
+        return with(details.closings(), details.lent(), details.report(), picture);
+    }
+
+    /** Returns whether a report of a problem is open during any part of the slot. */
+    public boolean isReported(Slot slot) {
+        return details.report().isPresent() && details.report().get().period().overlaps(slot);
+    }
+
+    private Seat with(
+            List<SeatDetails.Closure> closures, List<Slot> lent, Optional<SeatReport> report, Picture picture) {
+        var next = new SeatDetails(
+                details.features(),
+                details.quantities(),
+                closures,
+                details.position(),
+                details.retired(),
+                details.texts(),
+                lent,
+                report,
+                picture);
+        return new Seat(id, branch, area, power, monitor, maintenance, label, next);
+    }
+
+    /** Returns whether the seat is closed or lent during the whole slot. */
+    public boolean isClosedThroughout(Slot slot) {
+        return maintenance
+                || details.unavailablePeriods()
+                        .anyMatch(closed -> !closed.start().isAfter(slot.start())
+                                && !closed.end().isBefore(slot.end()));
+    }
+
+    /** Returns whether this seat has all features of the other seat and at least its capacity. */
+    public boolean canReplace(Seat other) {
+        return (power || !other.power)
+                && (monitor || !other.monitor)
+                && details.features().containsAll(other.details.features())
+                && details.people() >= other.details.people();
+    }
+}

@@ -1,0 +1,174 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The properties that only some seats have.
+ *
+ * @param features the features, in declaration order
+ * @param quantities the quantities that differ from their default
+ * @param closings the closures, ordered by start; below level 3 there is at most one
+ * @param position the position on the area's floor plan, if set
+ * @param retired true if the seat is permanently gone and appears only in the history
+ * @param texts the text fields that are not empty
+ * @param lent the periods of loans and allocations in order, including past ones; derived by the rules
+ * @param report the open report of a problem; needs level 4
+ */
+public record SeatDetails(
+        List<SeatFeature> features,
+        SortedMap<SeatQuantity, Integer> quantities,
+        List<Closure> closings,
+        Optional<Position> position,
+        boolean retired,
+        SortedMap<SeatText, String> texts,
+        List<Slot> lent,
+        Optional<SeatReport> report,
+        Picture picture) {
+
+    /** The default details: a seat for one person without features. */
+    public static final SeatDetails DEFAULT = new SeatDetails(
+            List.of(),
+            Collections.emptySortedMap(),
+            List.of(),
+            Optional.empty(),
+            false,
+            Collections.emptySortedMap(),
+            List.of(),
+            Optional.empty(),
+            Picture.NONE);
+
+    public SeatDetails {
+        features = List.copyOf(features);
+        closings = List.copyOf(closings);
+        var nonDefault = new TreeMap<>(quantities);
+        nonDefault
+                .entrySet()
+                .removeIf(entry -> entry.getValue() == entry.getKey().defaultValue());
+        quantities = immutableCopy(nonDefault);
+        texts = immutableCopy(texts);
+        lent = List.copyOf(lent);
+    }
+
+    /** Creates details without a report and a picture. */
+    public SeatDetails(
+            List<SeatFeature> features,
+            SortedMap<SeatQuantity, Integer> quantities,
+            List<Closure> closings,
+            Optional<Position> position,
+            boolean retired,
+            SortedMap<SeatText, String> texts,
+            List<Slot> lent) {
+        this(features, quantities, closings, position, retired, texts, lent, Optional.empty(), Picture.NONE);
+    }
+
+    /** Returns the times in which the seat is closed or lent. */
+    public Stream<Slot> unavailablePeriods() {
+        return Stream.concat(closings.stream().map(Closure::slot), lent.stream());
+    }
+
+    private static <F, V> SortedMap<F, V> immutableCopy(SortedMap<F, V> values) {
+        return values.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(values));
+    }
+
+    public int quantity(SeatQuantity field) {
+        return quantities.getOrDefault(field, field.defaultValue());
+    }
+
+    public int people() {
+        return quantity(SeatQuantity.PEOPLE);
+    }
+
+    /**
+     * A position on a floor plan, in ten-thousandths of its width and height from the top left. Both are at least 1.
+     */
+    public record Position(int x, int y) {
+
+        /** The coordinate of the plan's right and bottom edges. */
+        public static final int MAX = 10_000;
+
+        /** Marks a seat that is not on a floor plan. */
+        public static final Position NONE = new Position(0, 0);
+
+        /**
+         * Returns the distance on a plan with this picture. Unlike {@code Math.hypot}, a square root is the same on
+         * every machine.
+         */
+        public double distanceTo(Position other, Picture.File picture) {
+            double dx = (x - other.x) * picture.relativeWidth();
+            double dy = (y - other.y) * picture.relativeHeight();
+            return Math.sqrt(dx * dx + dy * dy);
+        }
+
+        /** Returns the distance on a plan without a picture. */
+        public double distanceTo(Position other) {
+            return distanceTo(other, Picture.File.NONE);
+        }
+
+        /** Returns whether the position lies within the bounds of the plan. */
+        public boolean isOnPlan() {
+            return x >= 1 && x <= MAX && y >= 1 && y <= MAX;
+        }
+    }
+
+    /**
+     * A period in which a seat is closed.
+     *
+     * @param reason an explanation for users; may be empty
+     */
+    public record Closure(Slot slot, String reason) {
+
+        /** In a change, removes all of a seat's closures. */
+        public static final Closure NONE = removalOf(Instant.EPOCH);
+
+        /** Returns the value that, in a change, removes the closure with this start. */
+        public static Closure removalOf(Instant start) {
+            return new Closure(new Slot(start, start), "");
+        }
+
+        public boolean removesAll() {
+            return slot.equals(NONE.slot);
+        }
+
+        public boolean isRemoval() {
+            return !slot.start().isBefore(slot.end());
+        }
+    }
+
+    /** Hashes only non-default details, because older releases lack these fields and must compute the same hash. */
+    public void hashInto(StableHash hash) {
+        if (equals(DEFAULT)) {
+            return;
+        }
+        hash.add(features.size());
+        features.forEach(feature -> hash.add(feature.name()));
+        hash.add(people());
+        closings.forEach(closed -> hash.add(closed.reason())
+                .add(Micros.of(closed.slot().start()))
+                .add(Micros.of(closed.slot().end())));
+        position.ifPresent(at -> hash.add(at.x()).add(at.y()));
+        hash.add(retired);
+        texts.forEach((field, text) -> hash.add(field.name()).add(text));
+        lent.forEach(slot -> hash.add("lent").add(Micros.of(slot.start())).add(Micros.of(slot.end())));
+        report.ifPresent(open -> hash.add(open.kind().name())
+                .add(Micros.of(open.period().start()))
+                .add(Micros.of(open.period().end())));
+        picture.hashInto(hash);
+        quantities.forEach((field, value) -> {
+            if (field.behaviour() != Behaviour.SEAT_DETAILS) {
+                hash.add(field.name()).add(value);
+            }
+        });
+    }
+}

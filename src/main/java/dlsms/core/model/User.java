@@ -1,0 +1,139 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A user's account.
+ *
+ * @param passwordHash the bcrypt hash, or empty if no password is set; never shown or logged
+ */
+public record User(
+        UserId id,
+        String studentId,
+        String name,
+        String passwordHash,
+        Role role,
+        Instant created,
+        AccountDetails details)
+        implements StateRecord {
+
+    /** The prefix of an erased user's student ID. It is followed by the user's number. */
+    public static final String ERASED_ID_PREFIX = "erased-";
+
+    /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
+    public static String groupOf(Optional<User> user) {
+        return user.map(each -> each.details().group()).orElse("");
+    }
+
+    /** Returns the placeholder for an erased account. It has no name, and nobody can sign in to it. */
+    public static User erasedPlaceholder(UserId id, Instant created, Instant erased) {
+        var standing = new AccountDetails(
+                Profile.EMPTY,
+                List.of(AccountFlag.BLOCKED),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(erased),
+                AccountAccess.NONE,
+                AccountHistory.NONE,
+                List.of(),
+                List.of());
+        return new User(id, ERASED_ID_PREFIX + id.value(), "", "", Role.STUDENT, created, standing);
+    }
+
+    /** Returns whether the user's personal data has been erased. */
+    public boolean isErased() {
+        return studentId.equals(ERASED_ID_PREFIX + number());
+    }
+
+    /** Returns whether the account is erased and has not been reassigned since. Such an account will be removed. */
+    public boolean isErasedPlaceholder() {
+        return name.isEmpty() && passwordHash.isEmpty() && isErased();
+    }
+
+    /** Returns whether the account can expire. Accounts of staff, operators, programs and screens can't. */
+    public boolean canExpire() {
+        return !isPrivileged()
+                && !MachineAccountIds.isProgram(studentId)
+                && !MachineAccountIds.isScreen(studentId)
+                && !isErasedPlaceholder();
+    }
+
+    public AccountLifecycle lifecycle() {
+        return details.history().lifecycle();
+    }
+
+    public User with(AccountLifecycle next) {
+        return with(details.with(details.history().with(next)));
+    }
+
+    public AccountSecurity security() {
+        return details.access().security();
+    }
+
+    public User with(AccountSecurity next) {
+        return with(details.with(details.access().with(next)));
+    }
+
+    public User with(AccountHistory next) {
+        return with(details.with(next));
+    }
+
+    @Override
+    public int number() {
+        return id.value();
+    }
+
+    public boolean isStaff() {
+        return role == Role.STAFF;
+    }
+
+    public Assignment assignment() {
+        return details.access().assignment();
+    }
+
+    /** Returns whether the account has a role other than student, even if a block withholds its rights. */
+    public boolean isPrivileged() {
+        return role != Role.STUDENT || assignment().isAssigned();
+    }
+
+    /** Returns the rights that the user has now. */
+    public Rights rights() {
+        return details.access().rightsBlocked() ? Rights.NONE : grantedRights();
+    }
+
+    /** Returns the rights of the user's role and assignment, even while they are blocked. */
+    public Rights grantedRights() {
+        return Rights.of(role, assignment());
+    }
+
+    /**
+     * Returns whether this is a privileged account that has a password and is not
+     * linked to a university identity.
+     */
+    public boolean isStaffWithPassword() {
+        return !passwordHash.isEmpty() && details.identities().isEmpty() && isPrivileged();
+    }
+
+    /** Returns a copy with a new password hash. Any one-time code is removed. */
+    public User withPassword(String hash) {
+        return new User(id, studentId, name, hash, role, created, details.with(Optional.empty()));
+    }
+
+    public User with(AccountDetails next) {
+        return new User(id, studentId, name, passwordHash, role, created, next);
+    }
+
+    /** Returns a copy without secrets: no password hash, one-time code or push subscriptions. */
+    public User withoutSecrets() {
+        AccountDetails open = details.with(Optional.empty()).withSubscriptions(List.of());
+        return new User(id, studentId, name, "", role, created, open);
+    }
+}

@@ -1,0 +1,124 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A user's place on the waitlist, for one seat or for any seat in a branch.
+ *
+ * @param seat the requested seat, or empty for any seat in {@code branch}
+ * @param branch the requested branch, or the requested seat's branch
+ * @param desired the requested time, or empty for any time
+ * @param end the end of the requested period, or empty if only the moment {@code desired} matters
+ * @param notified when the user was notified of a free seat, or empty if still waiting
+ * @param offer the user's offer, present until the seat may be offered to the next user
+ * @param area the requested area if no seat is given; empty for any area
+ * @param requirements present if the entry results from a {@link SeatCriteria} that no seat fitted. Such an entry is
+ *     removed when its period ends
+ */
+public record WaitlistEntry(
+        WaitlistId id,
+        UserId user,
+        Optional<SeatId> seat,
+        String branch,
+        Optional<Instant> desired,
+        Optional<Instant> end,
+        Instant created,
+        Optional<Instant> notified,
+        Optional<Offer> offer,
+        String area,
+        Optional<SeatRequirements> requirements)
+        implements StateRecord {
+
+    /** Creates an entry that accepts every kind of seat. */
+    public WaitlistEntry(
+            WaitlistId id,
+            UserId user,
+            Optional<SeatId> seat,
+            String branch,
+            Optional<Instant> desired,
+            Optional<Instant> end,
+            Instant created,
+            Optional<Instant> notified,
+            Optional<Offer> offer,
+            String area) {
+        this(id, user, seat, branch, desired, end, created, notified, offer, area, Optional.empty());
+    }
+
+    @Override
+    public int number() {
+        return id.value();
+    }
+
+    /** Returns a copy that is marked as notified at {@code moment}. */
+    public WaitlistEntry notifiedAt(Instant moment) {
+        return new WaitlistEntry(
+                id,
+                user,
+                seat,
+                branch,
+                desired,
+                end,
+                created,
+                Optional.of(moment),
+                Optional.empty(),
+                area,
+                requirements);
+    }
+
+    public WaitlistEntry with(Optional<Offer> next) {
+        return new WaitlistEntry(id, user, seat, branch, desired, end, created, notified, next, area, requirements);
+    }
+
+    /** Returns a copy that waits for another period. */
+    public WaitlistEntry withPeriod(Slot span) {
+        return new WaitlistEntry(
+                id,
+                user,
+                seat,
+                branch,
+                Optional.of(span.start()),
+                Optional.of(span.end()),
+                created,
+                notified,
+                offer,
+                area,
+                requirements);
+    }
+
+    /** Returns whether both entries are for the same user, seats and time. */
+    public boolean isSameRequest(WaitlistEntry other) {
+        return user.equals(other.user)
+                && seat.equals(other.seat)
+                && branch.equals(other.branch)
+                && area.equals(other.area)
+                && desired.equals(other.desired)
+                && end.equals(other.end)
+                && requirements.equals(other.requirements);
+    }
+
+    /** Returns whether the seat is in the requested branch and area. */
+    public boolean isForPlaceOf(Seat candidate) {
+        return branch.equals(candidate.branch()) && (area.isEmpty() || area.equals(candidate.area()));
+    }
+
+    /** Returns whether the seat offers what the user needs. */
+    public boolean accepts(Seat candidate) {
+        return requirements.isEmpty() || requirements.get().areMetBy(candidate);
+    }
+
+    /** Returns the requested period, or empty if the entry lacks a start or an end. */
+    public Optional<Slot> span() {
+        return desired.flatMap(start -> end.map(until -> new Slot(start, until)));
+    }
+
+    /** Returns a copy that is waiting again, without a notification or an offer. */
+    public WaitlistEntry asWaiting() {
+        return new WaitlistEntry(
+                id, user, seat, branch, desired, end, created, Optional.empty(), Optional.empty(), area, requirements);
+    }
+}

@@ -1,0 +1,29 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.IssuedKey;
+import dlsms.core.model.value.UserId;
+
+/** A command about an account's keys or its second factor. */
+public sealed interface CredentialCommand extends LibraryCommand.FeatureCommand, LibraryCommand.AccountScoped {
+
+    /** Records that a program or a device gets a key. The fields are those of {@link IssuedKey}. */
+    record IssueKey(UserId user, String kind, UserId issuer, int days)
+            implements CredentialCommand, LibraryCommand.StaffOnly {}
+
+    /**
+     * Adds an authenticator app, and signs the user out everywhere.
+     *
+     * @param step the time step of the code with which the user has shown that the app works
+     */
+    record AddSecondFactor(UserId user, String seed, long step) implements CredentialCommand {}
+
+    /**
+     * Uses up a code, or counts a wrong one.
+     *
+     * @param step the time step at which the app with this seed shows the code, or 0 if there is none
+     */
+    record UseSecondFactor(UserId user, String seed, long step) implements CredentialCommand {}
+
+    /** Removes the authenticator app, and signs the user out everywhere. */
+    record RemoveSecondFactor(UserId user) implements CredentialCommand {}
+}

@@ -1,0 +1,47 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.value.UserId;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds or corrects loan places and their loans, without notifying anybody. It applies all items or none. */
+public record ImportLoans(List<Item> items) implements LoanCommand, LibraryCommand.StaffOnly {
+
+    public ImportLoans {
+        items = List.copyOf(items);
+    }
+
+    /**
+     * The changes at one place.
+     *
+     * @param place has the number 0 if it is new
+     * @param removed the numbers of the loans to delete
+     */
+    public record Item(LoanPlace place, List<Row> loans, List<Integer> removed) {
+
+        public Item {
+            loans = List.copyOf(loans);
+            removed = List.copyOf(removed);
+        }
+    }
+
+    /**
+     * The values of a loan.
+     *
+     * @param loan the number of the loan to correct, or 0 for a new one
+     * @param key present if the holder has the key or the lock code
+     */
+    public record Row(int loan, UserId user, RuleTerms.Days days, int extensionDays, Optional<Key> key) {}
+
+    /** @param name the number on the key; may be empty */
+    public record Key(String name, boolean isCode) {
+
+        /** Returns the key if it is out. */
+        public static Optional<Key> of(LoanKey key) {
+            return key.isOut() ? Optional.of(new Key(key.name(), key.isCode())) : Optional.empty();
+        }
+    }
+}

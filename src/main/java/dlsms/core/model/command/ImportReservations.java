@@ -1,0 +1,151 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.Party;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Stay;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Imports reservations atomically. Rows that already exist are skipped.
+ *
+ * @param comparedUpTo the proposer has compared the rows with all reservations up to this number, and the rules compare
+ *     them with the newer ones. The main loop can't search the whole history on disk
+ * @param withdrawn imported reservations that are deleted first. Those that no longer exist are skipped
+ */
+public record ImportReservations(List<Row> rows, int comparedUpTo, List<ReservationId> withdrawn)
+        implements LibraryCommand.FeatureCommand, LibraryCommand.StaffOnly {
+
+    /** The rules read at most this many reservations after {@code comparedUpTo}. */
+    public static final int UNCOMPARED_MAX = 5_000;
+
+    public ImportReservations {
+        rows = List.copyOf(rows);
+        withdrawn = List.copyOf(withdrawn);
+    }
+
+    public ImportReservations(List<Row> rows, int comparedUpTo) {
+        this(rows, comparedUpTo, List.of());
+    }
+
+    /** Returns whether the import only adds past reservations, without their sources or any extras. */
+    public boolean isPlainHistory() {
+        return withdrawn.isEmpty()
+                && rows.stream()
+                        .allMatch(
+                                row -> row.sourceId().isEmpty() && row.extras().equals(Extras.NONE));
+    }
+
+    /**
+     * The optional fields of a row, which an export needs to reproduce the reports. Needs level 3.
+     *
+     * @param people the number of people, including the host
+     * @param continued see {@link Stay#continued}
+     * @param released when a cancellation or a no-show freed the seat
+     */
+    public record Extras(int people, boolean continued, Optional<Instant> released, Optional<Proof> proof) {
+
+        public static final Extras NONE = new Extras(1, false, Optional.empty(), Optional.empty());
+
+        private static Extras of(Reservation known) {
+            Optional<Instant> released = switch (known.status()) {
+                case CANCELLED -> known.details().stay().relinquishedAt();
+                case NO_SHOW -> known.checkInDeadline();
+                case CONFIRMED, CHECKED_IN, COMPLETED -> Optional.empty();
+            };
+            return new Extras(
+                    known.party().people(),
+                    known.isContinued(),
+                    released,
+                    known.details().proof());
+        }
+
+        private ReservationDetails details(Reservation.Status status) {
+            Optional<Instant> givenBack = status == Reservation.Status.CANCELLED ? released : Optional.empty();
+            return ReservationDetails.DEFAULT
+                    .with(new Party(people, List.of(), 0, Optional.empty(), Optional.empty(), false))
+                    .with(new Stay(Optional.empty(), givenBack, Optional.empty(), continued && !status.isOpen()))
+                    .withProof(proof);
+        }
+    }
+
+    /**
+     * A reservation to import, which has no number yet.
+     *
+     * @param checkedIn the time of the check-in; empty if there was none or the spreadsheet doesn't give it
+     * @param sourceId see {@link ImportSource#id}. Absent at level 2, where a row must be over and have an account
+     */
+    public record Row(
+            UserId user,
+            SeatId seat,
+            Slot slot,
+            Reservation.Status status,
+            Instant created,
+            Optional<Instant> checkedIn,
+            Optional<String> sourceId,
+            Extras extras) {
+
+        public static Row of(Reservation known) {
+            return new Row(
+                    known.user(),
+                    known.seat(),
+                    known.slot(),
+                    known.status(),
+                    known.created(),
+                    known.checkedIn(),
+                    known.details().source().map(ImportSource::id),
+                    Extras.of(known));
+        }
+
+        public Reservation toReservation(int number) {
+            return new Reservation(
+                    new ReservationId(number),
+                    user,
+                    seat,
+                    slot,
+                    status,
+                    created,
+                    checkedIn,
+                    status == Reservation.Status.NO_SHOW ? extras.released() : Optional.empty(),
+                    extras.details(status)
+                            .withUncounted(true)
+                            .withSource(sourceId.map(id -> new ImportSource(
+                                    id, status.isOpen() ? Optional.of(slot.end()) : Optional.empty()))));
+        }
+
+        /** Returns whether both rows describe the same reservation. */
+        public boolean isSameReservation(Row other) {
+            return user.equals(other.user)
+                    && seat.equals(other.seat)
+                    && slot.equals(other.slot)
+                    && (status == other.status || status.isOpen() && other.status.isOpen())
+                    && (status.occupiesSeat()
+                            || sourceId.orElse("").isEmpty()
+                            || other.sourceId.orElse("").isEmpty()
+                            || sourceId.equals(other.sourceId));
+        }
+
+        /** Returns whether equal rows may be different reservations: several nameless people can cancel one slot. */
+        public boolean isRepeatable() {
+            return user.equals(Reservation.ANONYMOUS_USER)
+                    && !status.occupiesSeat()
+                    && sourceId.equals(Optional.of(""));
+        }
+
+        /** Returns whether both rows occupy the same seat at the same time. */
+        public boolean conflictsWith(Row other) {
+            return status.occupiesSeat()
+                    && other.status.occupiesSeat()
+                    && seat.equals(other.seat)
+                    && slot.overlaps(other.slot);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/** A command about a loan, or about a place that can be lent. */
+public sealed interface LoanCommand extends LendingCommand
+        permits LoanCommand.AddLoanPlaces, LoanCommand.PlaceScoped, LoanCommand.LoanScoped, ImportLoans {
+
+    /** A command about one loan place. */
+    sealed interface PlaceScoped extends LoanCommand {
+        int place();
+    }
+
+    /** A command about one loan. */
+    sealed interface LoanScoped extends LoanCommand {
+        int loan();
+    }
+
+    /** Adds lockers or carrels by their labels, or seats. Places that exist already are skipped. */
+    record AddLoanPlaces(String branch, String area, LoanPlace.Kind kind, List<String> labels, List<SeatId> seats)
+            implements LoanCommand, LibraryCommand.StaffOnly {
+
+        public AddLoanPlaces {
+            labels = List.copyOf(labels);
+            seats = List.copyOf(seats);
+        }
+    }
+
+    /** Marks a place as out of order, which ends its loans and removes it from allocations, or as repaired. */
+    record SetOutOfOrder(int place, boolean outOfOrder) implements PlaceScoped, LibraryCommand.StaffOnly {}
+
+    /** Removes a place to which no loan or allocation refers. */
+    record RemoveLoanPlace(int place) implements PlaceScoped, LibraryCommand.StaffOnly {}
+
+    /**
+     * Lends a place without a draw.
+     *
+     * @param cancelReservations whether to cancel conflicting reservations; if false, a conflict causes a refusal
+     */
+    record Lend(int place, UserId user, RuleTerms.Days days, int extensionDays, boolean cancelReservations)
+            implements PlaceScoped, LibraryCommand.StaffOnly {}
+
+    /**
+     * Records that the holder received the key or the lock code.
+     *
+     * @param key the number on the key
+     */
+    record HandOver(int loan, String key, boolean isCode) implements LoanScoped, LibraryCommand.StaffOnly {}
+
+    /** Records that the key was returned or lost, or that the lock code was changed. */
+    record TakeBack(int loan, boolean lost) implements LoanScoped, LibraryCommand.StaffOnly {}
+
+    /** Reminds the holder of an overdue key. */
+    record Remind(int loan) implements LoanScoped, LibraryCommand.StaffOnly {}
+
+    /**
+     * Extends a loan. A loan can be extended only once.
+     *
+     * @param last the new last day, or empty for the longest possible extension
+     */
+    record ExtendLoan(int loan, Optional<LocalDate> last) implements LoanScoped {}
+
+    /**
+     * Ends a loan early.
+     *
+     * @param atDesk true if the holder returns the place and its key at the desk
+     */
+    record EndLoan(int loan, boolean atDesk) implements LoanScoped {}
+}

@@ -1,0 +1,56 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.Announcement;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.value.NoticeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A command about the queue of outgoing messages, or about webhooks. */
+public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, LibraryCommand.OperatorsOnly {
+
+    /**
+     * Queues the messages for the notices that follow position {@code after}.
+     *
+     * @param after the expected queue position; empty if no messages were ever created. If the actual position differs,
+     *     another leader has already advanced it, and the command has no effect
+     * @param progress the new position, or empty to resend the messages regardless of the position
+     * @param affected the users affected by staff actions, including users who get no message
+     */
+    record QueueMessages(
+            Optional<NoticeId> after,
+            Optional<MessageProgress> progress,
+            List<QueuedMessage> messages,
+            List<Announcement.Part> affected)
+            implements MessagingCommand {
+
+        /** Creates a command that adds messages without changing the queue's position. */
+        public QueueMessages(List<QueuedMessage> messages) {
+            this(Optional.empty(), Optional.empty(), messages, List.of());
+        }
+    }
+
+    /**
+     * Records the results of delivery attempts, by message id.
+     *
+     * @param dropped the messages that were rejected or are obsolete
+     */
+    record SettleMessages(List<String> sent, List<String> dropped, List<Postponed> postponed)
+            implements MessagingCommand {}
+
+    /** Adds a webhook, or replaces the one with the same name. */
+    record SetWebhook(Webhook webhook) implements MessagingCommand {}
+
+    /** Removes a webhook and its queued messages. */
+    record RemoveWebhook(String name) implements MessagingCommand {}
+
+    /**
+     * A message to retry later.
+     *
+     * @param problem why the last attempt failed
+     */
+    record Postponed(String id, Instant until, String problem) {}
+}

@@ -1,0 +1,71 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** A command about who can see a user's data, or about the terms to which users agree. */
+public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
+
+    /** Gives the user's calendar a new secret address, which invalidates the old one. */
+    record RenewCalendar(UserId user) implements PrivacyCommand {}
+
+    /**
+     * Revokes the session that began at {@code signIn}, and nothing else.
+     *
+     * @param until when the session's last token has expired. Empty below level 4, where only sessions of a day can end
+     */
+    record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {
+
+        public EndSession(UserId user, Instant signIn) {
+            this(user, signIn, Optional.empty());
+        }
+    }
+
+    /**
+     * Records in the audit log that the actor is exporting personal data.
+     *
+     * @param user the user whose data is exported, or empty for a table
+     * @param table what the table contains, such as "reservations". Empty for one user or the list of all accounts
+     */
+    record NoteExport(Optional<UserId> user, String table) implements PrivacyCommand, LibraryCommand.StaffOnly {
+
+        public NoteExport(Optional<UserId> user) {
+            this(user, "");
+        }
+
+        /** Describes the exported data for logs. */
+        public String subject() {
+            return user.map(id -> "the data of user " + id).orElse(table.isEmpty() ? "all accounts" : table);
+        }
+    }
+
+    /**
+     * Replaces the terms of use, or removes them if both the text and the URL are empty.
+     *
+     * @param correction whether existing terms keep their version, so that nobody has to accept them again
+     * @param translations the text in other languages, by language tag; needs level 4. If there are none, not even
+     *     an empty one, the earlier ones stay, unless this is a new version with another text
+     */
+    record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
+            implements PrivacyCommand, LibraryCommand.StaffOnly {
+
+        public SetTerms(String text, String url, boolean correction) {
+            this(text, url, correction, Collections.emptySortedMap());
+        }
+    }
+
+    /**
+     * Records that the actor accepts this version of the terms of use.
+     *
+     * @param language the tag of the translation that the actor read, which needs level 4; empty for the main text
+     */
+    record AcceptTerms(int version, String language) implements PrivacyCommand {
+
+        public AcceptTerms(int version) {
+            this(version, "");
+        }
+    }
+}

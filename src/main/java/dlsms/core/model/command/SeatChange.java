@@ -1,0 +1,236 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.VersionedField;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * An update to a seat. Absent fields stay unchanged.
+ *
+ * @param features the features to add (true) or remove (false)
+ * @param closing a closure to add, or a {@linkplain SeatDetails.Closure#isRemoval removal}. Below level 3 it replaces
+ *     the seat's only closure
+ * @param position the position on the floor plan; {@link SeatDetails.Position#NONE} removes the seat from the plan
+ * @param retired true closes the seat and hides it from lists; false shows it in lists again
+ * @param area the new area, in the same branch
+ * @param texts the new text field values; an empty string clears the field
+ */
+public record SeatChange(
+        Optional<String> label,
+        Optional<Boolean> power,
+        Optional<Boolean> monitor,
+        Optional<Boolean> maintenance,
+        SortedMap<SeatFeature, Boolean> features,
+        SortedMap<SeatQuantity, Integer> quantities,
+        Optional<SeatDetails.Closure> closing,
+        Optional<SeatDetails.Position> position,
+        Optional<Boolean> retired,
+        Optional<String> area,
+        SortedMap<SeatText, String> texts) {
+
+    /** Changes nothing. */
+    public static final SeatChange NONE = new Builder().build();
+
+    public SeatChange {
+        quantities = Collections.unmodifiableSortedMap(new TreeMap<>(quantities));
+        texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+    }
+
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** Returns a copy with the area name resolved to its stored spelling by {@code names}. */
+    public SeatChange withResolvedArea(UnaryOperator<String> names) {
+        return new SeatChange(
+                label,
+                power,
+                monitor,
+                maintenance,
+                features,
+                quantities,
+                closing,
+                position,
+                retired,
+                area.map(names),
+                texts);
+    }
+
+    /** Returns the lowest level at which a cluster can store the whole change. */
+    public Level requiredLevel() {
+        return VersionedField.requiredLevel(
+                Behaviour.SEAT_DETAILS,
+                Stream.of(features.keySet(), quantities.keySet(), texts.keySet())
+                        .<VersionedField>flatMap(Set::stream)
+                        .toList());
+    }
+
+    /** Returns the part of the change that a cluster at this level can store. */
+    SeatChange supportedAt(Level level) {
+        return new SeatChange(
+                label,
+                power,
+                monitor,
+                maintenance,
+                VersionedField.supportedAt(level, features),
+                VersionedField.supportedAt(level, quantities),
+                closing,
+                position,
+                retired,
+                area,
+                VersionedField.supportedAt(level, texts));
+    }
+
+    /**
+     * Returns the changed seat by the rules of level 3, at which a seat has several closures. A change of closures also
+     * drops those that are over.
+     */
+    public Seat applyTo(Seat seat, Instant now) {
+        return closing.filter(next -> !next.removesAll())
+                .map(next -> applyTo(seat).withClosures(closures(seat, next, now)))
+                .orElseGet(() -> applyTo(seat));
+    }
+
+    private static List<SeatDetails.Closure> closures(Seat seat, SeatDetails.Closure next, Instant now) {
+        Stream<SeatDetails.Closure> kept = seat.details().closings().stream()
+                .filter(each -> each.slot().end().isAfter(now)
+                        && !each.slot().start().equals(next.slot().start()));
+        return Stream.concat(kept, Stream.of(next).filter(added -> !added.isRemoval()))
+                .sorted(Comparator.comparing(SeatDetails.Closure::slot, Slot.ORDER))
+                .toList();
+    }
+
+    /** Returns the changed seat. A new closure replaces all others, as below level 3. */
+    public Seat applyTo(Seat seat) {
+        return new Seat(
+                seat.id(),
+                seat.branch(),
+                area.orElse(seat.area()),
+                power.orElse(seat.power()),
+                monitor.orElse(seat.monitor()),
+                isRetired(seat.details()) || maintenance.orElse(seat.maintenance()),
+                label.orElse(seat.label()),
+                applyTo(seat.details(), area.orElse(seat.area()).equals(seat.area())));
+    }
+
+    private boolean isRetired(SeatDetails before) {
+        return retired.orElse(before.retired());
+    }
+
+    /** @param staysInArea true if the seat stays in its area, and so keeps its position on the floor plan */
+    private SeatDetails applyTo(SeatDetails before, boolean staysInArea) {
+        return new SeatDetails(
+                Arrays.stream(SeatFeature.values())
+                        .filter(feature ->
+                                features.getOrDefault(feature, before.features().contains(feature)))
+                        .toList(),
+                quantities(before),
+                closing.map(next -> next.isRemoval() ? List.<SeatDetails.Closure>of() : List.of(next))
+                        .orElse(before.closings()),
+                position.or(() -> staysInArea ? before.position() : Optional.empty())
+                        .filter(SeatDetails.Position::isOnPlan),
+                isRetired(before),
+                texts(before),
+                before.lent(),
+                before.report(),
+                before.picture());
+    }
+
+    private SortedMap<SeatQuantity, Integer> quantities(SeatDetails before) {
+        var after = new TreeMap<>(before.quantities());
+        after.putAll(quantities);
+        return after;
+    }
+
+    private SortedMap<SeatText, String> texts(SeatDetails before) {
+        if (texts.isEmpty()) {
+            return before.texts();
+        }
+        var after = new TreeMap<>(before.texts());
+        texts.forEach((field, text) -> after.put(field, TypedText.clean(text)));
+        after.values().removeIf(String::isEmpty);
+        return after;
+    }
+
+    /** Builds a change field by field. Fields that are not set stay unchanged. */
+    public static final class Builder {
+
+        private Optional<String> label = Optional.empty();
+        private Optional<Boolean> maintenance = Optional.empty();
+        private Optional<SeatDetails.Closure> closing = Optional.empty();
+        private Optional<SeatDetails.Position> position = Optional.empty();
+        private Optional<Boolean> retired = Optional.empty();
+        private Optional<String> area = Optional.empty();
+        private final SortedMap<SeatText, String> texts = new TreeMap<>();
+
+        private Builder() {}
+
+        public Builder label(String next) {
+            label = Optional.of(next);
+            return this;
+        }
+
+        public Builder maintenance(boolean next) {
+            maintenance = Optional.of(next);
+            return this;
+        }
+
+        public Builder closing(SeatDetails.Closure next) {
+            closing = Optional.of(next);
+            return this;
+        }
+
+        public Builder position(SeatDetails.Position next) {
+            position = Optional.of(next);
+            return this;
+        }
+
+        public Builder retired(boolean next) {
+            retired = Optional.of(next);
+            return this;
+        }
+
+        public Builder area(String next) {
+            area = Optional.of(next);
+            return this;
+        }
+
+        public Builder text(SeatText field, String next) {
+            texts.put(field, next);
+            return this;
+        }
+
+        public SeatChange build() {
+            return new SeatChange(
+                    label,
+                    Optional.empty(),
+                    Optional.empty(),
+                    maintenance,
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    closing,
+                    position,
+                    retired,
+                    area,
+                    texts);
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dlsms.core.model.command;
+
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.VersionedField;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * An update to an account. Absent fields stay unchanged.
+ *
+ * @param texts the new text field values; an empty string clears the field
+ * @param flags the flags to set (true) or clear (false)
+ * @param forgive whether to clear the user's no-shows and any resulting suspension
+ * @param assignment the user's staff role and branches
+ * @param studentId the user's sign-in ID
+ * @param unlink whether to unlink all university identities, which also signs the user out
+ */
+public record UserChange(
+        Optional<String> name,
+        Optional<Role> role,
+        SortedMap<ProfileField, String> texts,
+        SortedMap<AccountFlag, Boolean> flags,
+        boolean forgive,
+        Optional<Assignment> assignment,
+        Optional<String> studentId,
+        boolean unlink) {
+
+    public static final UserChange NONE = new UserChange(
+            Optional.empty(),
+            Optional.empty(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            false);
+
+    public UserChange {
+        texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+        flags = Collections.unmodifiableSortedMap(new TreeMap<>(flags));
+    }
+
+    /** Returns a change of the user's name, role and group. */
+    public static UserChange ofBasicFields(Optional<String> name, Optional<Role> role, Optional<String> group) {
+        return NONE.name(name).role(role).with(ProfileField.GROUP, group);
+    }
+
+    /** Returns a copy that also sets the field, if {@code text} is present. */
+    public UserChange with(ProfileField field, Optional<String> text) {
+        var next = new TreeMap<>(texts);
+        text.ifPresent(given -> next.put(field, given));
+        return with(next);
+    }
+
+    /** Returns a copy with different text fields. */
+    public UserChange with(SortedMap<ProfileField, String> next) {
+        return new UserChange(name, role, next, flags, forgive, assignment, studentId, unlink);
+    }
+
+    /** Returns a copy that also sets or clears the flag, if {@code value} is present. */
+    public UserChange with(AccountFlag flag, Optional<Boolean> value) {
+        var next = new TreeMap<>(flags);
+        value.ifPresent(given -> next.put(flag, given));
+        return withFlags(next);
+    }
+
+    private UserChange withFlags(SortedMap<AccountFlag, Boolean> next) {
+        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
+    }
+
+    public UserChange blocked(Optional<Boolean> next) {
+        return with(AccountFlag.BLOCKED, next);
+    }
+
+    public Optional<Boolean> blocked() {
+        return Optional.ofNullable(flags.get(AccountFlag.BLOCKED));
+    }
+
+    private UserChange name(Optional<String> next) {
+        return new UserChange(next, role, texts, flags, forgive, assignment, studentId, unlink);
+    }
+
+    public UserChange role(Optional<Role> next) {
+        return new UserChange(name, next, texts, flags, forgive, assignment, studentId, unlink);
+    }
+
+    public UserChange studentId(Optional<String> next) {
+        return new UserChange(name, role, texts, flags, forgive, assignment, next, unlink);
+    }
+
+    public UserChange withAssignment(Optional<Assignment> next) {
+        return new UserChange(name, role, texts, flags, forgive, next, studentId, unlink);
+    }
+
+    /** Returns a copy that also unlinks all university identities. */
+    public UserChange withUnlink() {
+        return new UserChange(name, role, texts, flags, forgive, assignment, studentId, true);
+    }
+
+    /** Returns the part of the change that a cluster at this level can store. */
+    UserChange supportedAt(Level level) {
+        return with(VersionedField.supportedAt(level, texts))
+                .withFlags(VersionedField.supportedAt(level, flags))
+                .withAssignment(assignment.filter(next -> level.has(next.requiredBehaviour())));
+    }
+
+    /** Returns the lowest level at which a cluster can store the whole change. */
+    Level requiredLevel() {
+        if (assignment.filter(Assignment::needsStaffRoles).isPresent()) {
+            return Behaviour.STAFF_ROLES.level();
+        }
+        return unlink
+                ? Behaviour.UNIVERSITY_IDENTITIES.level()
+                : VersionedField.requiredLevel(
+                        Behaviour.ACCOUNT_MANAGEMENT,
+                        Stream.<VersionedField>concat(texts.keySet().stream(), flags.keySet().stream())
+                                .toList());
+    }
+
+    public User applyTo(User user) {
+        AccountDetails before = user.details();
+        return new User(
+                user.id(),
+                studentId.orElse(user.studentId()),
+                name.orElse(user.name()),
+                user.passwordHash(),
+                role.orElse(user.role()),
+                user.created(),
+                new AccountDetails(
+                        before.profile().with(texts),
+                        Stream.of(AccountFlag.values())
+                                .filter(flag -> flags.getOrDefault(flag, before.has(flag)))
+                                .toList(),
+                        forgive ? List.of() : before.noShows(),
+                        forgive ? Optional.empty() : before.pausedUntil(),
+                        studentId.filter(next -> !next.equals(user.studentId())).isPresent()
+                                ? Optional.empty() // the code was issued for the old ID
+                                : before.signInCode(),
+                        before.signedOutTime(),
+                        assignment.map(before.access()::with).orElse(before.access()),
+                        forgive ? before.history().withoutPenalties() : before.history(),
+                        unlink ? List.of() : before.identities(),
+                        before.subscriptions()));
+    }
+
+    /** Returns whether the change gives the user other rights, or affects who can sign in to the account. */
+    public boolean changesAccess(User user) {
+        User after = applyTo(user);
+        Rights before = user.grantedRights();
+        Rights next = after.grantedRights();
+        return !before.includes(next)
+                || !next.includes(before)
+                || unlink
+                || user.details().isBlocked() && !after.details().isBlocked()
+                || !after.studentId().equals(user.studentId())
+                || !after.details()
+                        .profile()
+                        .get(ProfileField.EMAIL)
+                        .equals(user.details().profile().get(ProfileField.EMAIL));
+    }
+
+    /** Returns whether the change blocks the user or sets a role other than staff. */
+    public boolean blocksOrDemotes() {
+        return role.filter(next -> next != Role.STAFF).isPresent() || blocked().orElse(false);
+    }
+}

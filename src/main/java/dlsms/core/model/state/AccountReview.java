@@ -1,0 +1,106 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.User;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/** Determines an account's next expiry step. Used by the leader to propose a review, and by all nodes to apply it. */
+public final class AccountReview {
+
+    /** The notice period before an unused account ends. */
+    public static final Duration NOTICE_PERIOD = Duration.ofDays(30);
+
+    /**
+     * The minimum interval between recorded uses. It doesn't exceed the notice period, so no account ends too early.
+     */
+    private static final Duration USE_RECORDING_INTERVAL = NOTICE_PERIOD;
+
+    /** How long an erased account stays visible to staff before it is removed. */
+    private static final Duration ERASED_RETENTION = Duration.ofDays(1);
+
+    private final LibraryState state;
+    private final Optional<UnusedAccountExpiry> expiry;
+    private final Instant now;
+
+    /** A step that a review can take for an account. */
+    public enum Step {
+        NOTE_USE,
+        ANNOUNCE_END,
+        KEEP,
+        END,
+        REMOVE
+    }
+
+    public AccountReview(LibraryState state, Instant now) {
+        this.state = state;
+        this.expiry = UnusedAccountExpiry.of(state);
+        this.now = now;
+    }
+
+    public boolean isDue(User user) {
+        return nextStep(user).isPresent();
+    }
+
+    /** Returns whether a use of the account at this moment must be recorded in the log. */
+    public boolean shouldRecordUse(User user) {
+        return user.lifecycle().expiresAt().isPresent()
+                || expiry.filter(setting -> !now.isBefore(lastUse(user, setting).plus(USE_RECORDING_INTERVAL)))
+                                .isPresent()
+                        && user.canExpire();
+    }
+
+    public Optional<Step> nextStep(User user) {
+        if (user.isErasedPlaceholder()) {
+            Instant erased = user.details().signedOutTime().orElse(user.created());
+            return stepIf(!now.isBefore(erased.plus(ERASED_RETENTION)) && !hasOpenItems(user), Step.REMOVE);
+        }
+        // A reservation counts as a use, because users who reserve at the desk or at a screen never sign in.
+        if (!user.lifecycle().endedByStaff() && shouldRecordUse(user) && hasReservation(user)) {
+            return Optional.of(Step.NOTE_USE);
+        }
+        Optional<Instant> ends = user.lifecycle().expiresAt();
+        if (ends.isEmpty()) {
+            return stepIf(isUnused(user) && user.canExpire(), Step.ANNOUNCE_END);
+        }
+        return user.canExpire() && (user.lifecycle().endedByStaff() || isUnused(user))
+                ? stepIf(!now.isBefore(ends.get()) && !hasOpenItems(user), Step.END)
+                : Optional.of(Step.KEEP);
+    }
+
+    private static Optional<Step> stepIf(boolean isDue, Step step) {
+        return isDue ? Optional.of(step) : Optional.empty();
+    }
+
+    private boolean isUnused(User user) {
+        return expiry.filter(setting -> !now.isBefore(lastUse(user, setting)
+                        .atOffset(ZoneOffset.UTC)
+                        .plusMonths(setting.months())
+                        .toInstant()))
+                .isPresent();
+    }
+
+    private static Instant lastUse(User user, UnusedAccountExpiry setting) {
+        Instant known = later(user.created(), user.lifecycle().lastUsed().orElse(setting.since()));
+        return later(known, setting.since());
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private boolean hasReservation(User user) {
+        return state.reservationsOf(user.id()).stream()
+                .anyMatch(each -> each.status().isOpen());
+    }
+
+    /** Returns whether the user has a reservation, a loan, a key, a ticket, an invitation or an offer. */
+    private boolean hasOpenItems(User user) {
+        return hasReservation(user)
+                || state.loans().hasOpenItems(user.id(), now)
+                || !state.parties().invitationsOf(user.id()).isEmpty()
+                || state.waitlistOf(user.id()).stream()
+                        .anyMatch(entry -> entry.offer().isPresent());
+    }
+}

@@ -1,0 +1,73 @@
+package dlsms.core.model.state;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The opening hours of all scopes. Immutable and thread-safe. */
+public final class Calendars {
+
+    public static final Calendars NONE = new Calendars(PlaceTable.empty());
+
+    private final PlaceTable<OpeningHours> table;
+    private final Map<Scope, Calendar> calendars = new TreeMap<>(); // only scopes with their own settings
+    private final Optional<Calendar> shared; // present if all scopes share one calendar
+
+    private Calendars(PlaceTable<OpeningHours> table) {
+        this.table = table;
+        table.all().forEach(each -> calendars.put(each.scope(), calendar(table.narrowestFirst(each.scope()))));
+        this.shared =
+                calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
+    }
+
+    private static Calendar calendar(List<OpeningHours> near) {
+        return new Calendar(
+                near.stream().flatMap(each -> each.zone().stream()).findFirst().orElse(ZoneOffsets.UTC),
+                near.stream().map(OpeningHours::hours).toList());
+    }
+
+    public Calendars with(OpeningHours hours) {
+        return new Calendars(table.with(hours));
+    }
+
+    public Calendars without(int number) {
+        return new Calendars(table.without(number));
+    }
+
+    /** Returns all opening hours, ordered by record number. */
+    public Collection<OpeningHours> all() {
+        return table.all();
+    }
+
+    /** Returns the opening hours set for exactly this scope, ignoring inherited ones. */
+    public Optional<OpeningHours> get(Scope scope) {
+        return table.get(scope);
+    }
+
+    /** Returns the effective calendar of the scope, including inherited settings. */
+    public Calendar at(Scope scope) {
+        for (Scope place : calendars.isEmpty() ? List.<Scope>of() : scope.narrowestFirst()) {
+            Calendar nearest = calendars.get(place);
+            if (nearest != null) {
+                return nearest;
+            }
+        }
+        return Calendar.ALWAYS_OPEN;
+    }
+
+    /** Returns the effective calendar of the seat. */
+    public Calendar at(Seat seat) {
+        return shared.isPresent() ? shared.get() : at(Scope.of(seat));
+    }
+
+    public Optional<Integer> numberFor(Scope scope) {
+        return table.numberFor(scope);
+    }
+}

@@ -1,0 +1,96 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Policy;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+
+/**
+ * The account and seat counts, and their limits.
+ *
+ * @param usersExpected the number of new accounts expected within {@link #FORECAST_PERIOD}
+ * @param seatsReported the number of seats with an open report
+ */
+public record Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax, int seatsReported) {
+
+    private static final Duration FORECAST_PERIOD = Duration.ofDays(60);
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    /** Accounts created in this initial period count as the initial import and are excluded from growth estimates. */
+    private static final Duration INITIAL_IMPORT_PERIOD = Duration.ofDays(30);
+
+    private static final int NEARLY_FULL_PERCENT = 90;
+
+    /** Creates figures without reported seats. */
+    public Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax) {
+        this(users, usersExpected, usersMax, seats, seatsMax, 0);
+    }
+
+    /** Computes the capacity figures by scanning all accounts and seats. */
+    public static Capacity of(LibraryState state, Policy policy, Instant now) {
+        return new Capacity(
+                users(state),
+                expectedNewUsers(state.users(), now),
+                policy.usersMax(),
+                seats(state),
+                policy.seatsMax(),
+                state.seatIndex().reported().size());
+    }
+
+    /** Counts the accounts for {@link Policy#usersMax}. Below level 2 erased ones count, too. */
+    public static int users(LibraryState state) {
+        return state.users().size()
+                - (countsInactiveRecords(state) ? 0 : state.accounts().erasedCount());
+    }
+
+    /** Counts the seats for {@link Policy#seatsMax}. Below level 2 retired ones count, too. */
+    public static int seats(LibraryState state) {
+        return (int)
+                state.seats().stream().filter(seat -> isCounted(state, seat)).count();
+    }
+
+    public static boolean isCounted(LibraryState state, Seat seat) {
+        return countsInactiveRecords(state) || !seat.details().retired();
+    }
+
+    public static boolean hasRoomForSeat(LibraryState state, Policy policy) {
+        return state.seats().size() < policy.seatsMax() || seats(state) < policy.seatsMax();
+    }
+
+    private static boolean countsInactiveRecords(LibraryState state) {
+        return !state.has(Behaviour.CAPACITY_COUNTS_ACTIVE_RECORDS);
+    }
+
+    /**
+     * Estimates the number of new accounts as the larger of two counts: those created recently, and those created at
+     * this time last year. The second matters because most students arrive when a term begins.
+     */
+    private static int expectedNewUsers(Collection<User> users, Instant now) {
+        Instant initialImportEnd =
+                users.isEmpty() ? now : users.iterator().next().created().plus(INITIAL_IMPORT_PERIOD);
+        Instant recently = now.minus(FORECAST_PERIOD);
+        Instant yearAgo = now.minus(YEAR);
+        Instant yearAgoEnd = yearAgo.plus(FORECAST_PERIOD);
+        int latest = 0;
+        int lastYear = 0;
+        for (User user : users) {
+            Instant created = user.created();
+            if (created.isAfter(initialImportEnd)) {
+                latest += created.isAfter(recently) ? 1 : 0;
+                lastYear += created.isAfter(yearAgo) && created.isBefore(yearAgoEnd) ? 1 : 0;
+            }
+        }
+        return Math.max(latest, lastYear);
+    }
+
+    public boolean areUsersNearlyFull() {
+        return 100L * (users + usersExpected) >= (long) NEARLY_FULL_PERCENT * usersMax;
+    }
+
+    public boolean areSeatsNearlyFull() {
+        return 100L * seats >= (long) NEARLY_FULL_PERCENT * seatsMax;
+    }
+}

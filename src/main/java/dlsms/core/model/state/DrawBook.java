@@ -1,0 +1,202 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.DrawResult;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The entries and results of the daily draws. The time of a draw is not stored but derived from the current rules, so
+ * a draw always takes place at the release, even if staff move it. Not thread-safe.
+ */
+public final class DrawBook {
+
+    private final LibraryState state;
+    private final NavigableMap<Integer, DrawEntry> entries = new TreeMap<>();
+    private final Map<UserId, List<DrawEntry>> byUser = new TreeMap<>();
+    private final Map<Pool, Map<Integer, DrawEntry>> pools =
+            new TreeMap<>(Comparator.comparing(Pool::day).thenComparing(Pool::area));
+    private final NavigableMap<Integer, DrawResult> results = new TreeMap<>();
+    private Optional<Instant> cachedNextDue = Optional.empty(); // a cache
+
+    /** Identifies the entries that share a release time. */
+    private record Pool(Scope area, LocalDate day) {
+
+        boolean matches(String branch, LocalDate other) {
+            return day.equals(other) && area.branch().equals(branch);
+        }
+    }
+
+    DrawBook(LibraryState state) {
+        this.state = state;
+    }
+
+    void put(DailyDrawRecord record) {
+        switch (record) {
+            case DrawResult result -> results.put(result.number(), result);
+            case DrawEntry entry -> {
+                entries.put(entry.number(), entry);
+                byUser.computeIfAbsent(entry.user(), any -> new ArrayList<>(1)).add(entry);
+                pools.computeIfAbsent(new Pool(entry.area(), entry.day()), any -> {
+                            invalidateDrawTimes();
+                            return new TreeMap<>();
+                        })
+                        .put(entry.number(), entry);
+            }
+        }
+    }
+
+    void remove(DailyDrawRecord record) {
+        switch (record) {
+            case DrawResult result -> results.remove(result.number());
+            case DrawEntry entry -> {
+                entries.remove(entry.number());
+                byUser.get(entry.user()).removeIf(each -> each.number() == entry.number());
+                byUser.remove(entry.user(), List.of());
+                var pool = new Pool(entry.area(), entry.day());
+                pools.get(pool).remove(entry.number());
+                if (pools.remove(pool, Collections.emptyMap())) {
+                    invalidateDrawTimes();
+                }
+            }
+        }
+    }
+
+    /** Must be called when rules or time zones change. */
+    void invalidateDrawTimes() {
+        cachedNextDue = Optional.empty();
+    }
+
+    /** Returns the time at which the area's seats are drawn for a day, or empty if they aren't drawn. */
+    public Optional<Instant> drawTime(Scope area, LocalDate day) {
+        BookingRules rules = rules(area, day);
+        return rules.isEnabled(BookingRule.DAILY_DRAW)
+                ? rules.releaseTime(state.calendars().at(area), day)
+                : Optional.empty();
+    }
+
+    /** Returns when entries are served: at the release, even if staff have since turned the draw off. */
+    public Instant servedAt(Scope area, LocalDate day) {
+        return rules(area, day).releaseTime(state.calendars().at(area), day).orElse(Instant.EPOCH);
+    }
+
+    private BookingRules rules(Scope area, LocalDate day) {
+        return state.rules().at(area, day);
+    }
+
+    /** Returns when the next entries are due. */
+    public Optional<Instant> nextDue() {
+        if (cachedNextDue.isEmpty() && !pools.isEmpty()) {
+            cachedNextDue = pools.keySet().stream()
+                    .map(pool -> servedAt(pool.area(), pool.day()))
+                    .min(Instant::compareTo);
+        }
+        return cachedNextDue;
+    }
+
+    /** Returns whether any entry is due. */
+    public boolean isDue(Instant now) {
+        return nextDue().isPresent() && !cachedNextDue.get().isAfter(now);
+    }
+
+    /** Returns whether entries for the branch and day are due but not served yet. */
+    public boolean isInProgress(String branch, LocalDate day, Instant now) {
+        return duePools(now).anyMatch(pool -> pool.matches(branch, day));
+    }
+
+    /** Returns the due entries of one branch and day, starting with the earliest day. */
+    public List<DrawEntry> dueEntries(Instant now) {
+        List<Pool> due = duePools(now).toList();
+        List<DrawEntry> found = new ArrayList<>();
+        due.stream()
+                .filter(pool -> pool.matches(
+                        due.getFirst().area().branch(), due.getFirst().day()))
+                .forEach(pool -> found.addAll(pools.get(pool).values()));
+        return found;
+    }
+
+    private Stream<Pool> duePools(Instant now) {
+        return pools.keySet().stream()
+                .filter(pool -> !servedAt(pool.area(), pool.day()).isAfter(now));
+    }
+
+    /** Counts the active entries that have not been served yet. */
+    public int countWaiting(String branch, LocalDate day) {
+        return (int) pools.keySet().stream()
+                .filter(pool -> pool.matches(branch, day))
+                .flatMap(pool -> pools.get(pool).values().stream())
+                .filter(DrawEntry::isActive)
+                .count();
+    }
+
+    /** Returns the days for which a branch has entries or a result, in order. */
+    public List<LocalDate> days(String branch) {
+        return Stream.concat(
+                        pools.keySet().stream()
+                                .filter(pool -> pool.area().branch().equals(branch))
+                                .map(Pool::day),
+                        results()
+                                .filter(result -> result.branch().equals(branch))
+                                .map(DrawResult::day))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    public Optional<DrawEntry> entry(int number) {
+        return Optional.ofNullable(entries.get(number));
+    }
+
+    public Optional<DrawEntry> entry(UserId user, LocalDate day) {
+        return entriesOf(user).stream().filter(each -> each.day().equals(day)).findFirst();
+    }
+
+    /** Returns the user's entries, including stopped ones, ordered by day. */
+    public List<DrawEntry> entriesOf(UserId user) {
+        return byUser.getOrDefault(user, List.of()).stream()
+                .sorted(Comparator.comparing(DrawEntry::day))
+                .toList();
+    }
+
+    /** Returns all entries, ordered by number. */
+    public Collection<DrawEntry> entries() {
+        return Collections.unmodifiableCollection(entries.values());
+    }
+
+    public int size() {
+        return entries.size();
+    }
+
+    /** Returns the totals so far, or empty totals with an unused number. */
+    public DrawResult result(String branch, LocalDate day) {
+        return results()
+                .filter(each -> each.day().equals(day) && each.branch().equals(branch))
+                .findFirst()
+                .orElseGet(
+                        () -> new DrawResult(results.isEmpty() ? 1 : results.lastKey() + 1, branch, day, List.of(), 0));
+    }
+
+    public Stream<DrawResult> results() {
+        return results.values().stream();
+    }
+
+    /** Returns the entries and then the results, each ordered by number. */
+    public Stream<DailyDrawRecord> all() {
+        return Stream.concat(entries.values().stream(), results());
+    }
+}

@@ -1,0 +1,648 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.NameRetentionEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Picture;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Policy;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/**
+ * The state in memory: users, seats, the waitlist, and the reservations that can still affect decisions ("live" ones).
+ * Not thread-safe.
+ *
+ * <p>A CANCELLED or NO_SHOW reservation is removed at once. A COMPLETED one stays until {@link Policy#reservationMax}
+ * after its end, because until then a new reservation could still overlap it.
+ */
+public final class LibraryState {
+
+    private final Policy policy;
+    private final UserTable users = new UserTable();
+    private final IdTable<Seat> seats = new IdTable<>();
+    private final PlaceNames places = new PlaceNames(this::placeSettings);
+    private final LiveReservations reservations;
+    private final WaitlistIndex waitlist = new WaitlistIndex();
+    private final RuleBook rules = new RuleBook(this);
+    private final MessageQueue messages = new MessageQueue();
+    private final LoanBook loans = new LoanBook();
+    private final DrawBook draws = new DrawBook(this);
+    private final PictureUsage pictures = new PictureUsage();
+    private final SeatIndex index;
+    private Calendars calendars = Calendars.NONE;
+    private List<CustomTexts> customTexts = List.of();
+    private Optional<Cluster> cluster = Optional.empty();
+    private Retention retention = Retention.FOREVER;
+    private LastIds lastIds = new LastIds(0, 0, 0, 0);
+    private Level level = Level.OLDEST;
+    private UpgradeHold upgradeHold = UpgradeHold.NONE;
+    private Instant outageEnd = Instant.EPOCH;
+    private int lastReservationBelowLevelThree;
+    private long catalogueVersion;
+
+    /**
+     * Creates an empty state.
+     *
+     * @param policy determines the deadlines of reservations and how long they stay in memory
+     */
+    public LibraryState(Policy policy) {
+        this.policy = policy;
+        this.reservations = new LiveReservations(policy);
+        this.index = new SeatIndex(this, reservations.bySeat().quarters());
+    }
+
+    public Policy policy() {
+        return policy;
+    }
+
+    /**
+     * Applies an event to the state.
+     *
+     * @throws IllegalStateException if the event contradicts the state, which indicates a bug in the rules
+     */
+    public void apply(LibraryEvent event) {
+        switch (event) {
+            case LibraryEvent.ClusterInitialized(Cluster initialized) -> restore(initialized);
+            case LibraryEvent.Changed changed -> apply(changed);
+            case LibraryEvent.WaiterNotified notified -> apply(notified.change());
+            case LibraryEvent.RetentionSet(int before, int days) -> retention = retention.withDays(days);
+            case LibraryEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
+            case NameRetentionEvent names -> retention = retention.after(names, reservations, waitlist);
+            case LibraryEvent.LevelRaised(Level before, Level raised) -> {
+                if (!before.has(Behaviour.CALENDAR_IDS_PER_STAY) && raised.has(Behaviour.CALENDAR_IDS_PER_STAY)) {
+                    lastReservationBelowLevelThree = lastIds().reservation();
+                }
+                restore(raised);
+            }
+            case LibraryEvent.TimeSetBack(Instant before, Instant now) ->
+                outageEnd = outageEnd.isAfter(now) ? now : outageEnd;
+            case LibraryEvent.OperationExecuted executed -> {}
+            case LibraryEvent.MessagesChanged changed -> messages.apply(changed);
+        }
+    }
+
+    private void apply(LibraryEvent.Changed changed) {
+        boolean isNew = changed.before().isEmpty();
+        if (changed.record() instanceof Seat || changed.record() instanceof PlaceRecord) {
+            catalogueVersion += 1;
+        }
+        switch (changed.record()) {
+            case Reservation imported
+            when isNew && !imported.status().occupiesSeat() -> restore(new LastIds(0, 0, imported.number(), 0));
+            case StateRecord added when isNew -> restore(added);
+            case User removed when changed.after().isEmpty() -> users.remove(removed.id());
+            case User user -> restore(user);
+            case Seat seat -> restore(seat);
+            case Reservation removed when changed.after().isEmpty() -> reservations.removeIfPresent(removed.id());
+            case Reservation past when isInHistory(changed.before().orElseThrow()) -> {}
+            case Reservation reservation -> update(reservation);
+            case WaitlistEntry entry -> {
+                waitlistEntry(entry.id()).ifPresent(this::offerChanged);
+                waitlist.remove(entry.id());
+                changed.after().ifPresent(this::restore);
+            }
+            case BookingRules removed when changed.after().isEmpty() -> rules.remove(removed.number());
+            case OpeningHours removed when changed.after().isEmpty() -> calendars = calendars.without(removed.number());
+            case PlaceDetails removed
+            when changed.after().isEmpty() -> {
+                pictures.replace(places.detailsOf(removed.scope()).picture(), Picture.NONE);
+                places.remove(removed);
+            }
+            case PlaceRecord set -> restore(changed.record());
+            case CustomTexts own -> setCustomTexts(own.number(), changed.after().map(CustomTexts.class::cast));
+            case LoanRecord record -> loans.apply(changed);
+            case DailyDrawRecord record -> {
+                draws.remove((DailyDrawRecord) changed.before().orElseThrow());
+                changed.after().ifPresent(this::restore);
+            }
+        }
+        if (changed.record() instanceof PlaceRecord set) {
+            draws.invalidateDrawTimes();
+            index.invalidateNeighbours(set.scope());
+        }
+    }
+
+    private static boolean isInHistory(StateRecord record) {
+        return record instanceof Reservation reservation
+                && !reservation.status().occupiesSeat();
+    }
+
+    private void update(Reservation reservation) {
+        reservations.remove(reservation.id());
+        if (reservation.status().occupiesSeat()) {
+            restore(reservation);
+        }
+    }
+
+    /** Loads a record from disk. Users and seats must be loaded first. */
+    public void restore(StateRecord stored) {
+        switch (stored) {
+            case User user -> restore(user);
+            case Seat seat -> restore(seat);
+            case Reservation live -> restore(live);
+            case WaitlistEntry entry -> restore(entry);
+            case BookingRules set -> rules.put(set);
+            case OpeningHours set -> calendars = calendars.with(set);
+            case PlaceDetails set -> {
+                pictures.replace(places.detailsOf(set.scope()).picture(), set.picture());
+                places.put(set);
+            }
+            case LoanRecord record -> loans.put(record);
+            case CustomTexts own -> setCustomTexts(own.number(), Optional.of(own));
+            case DailyDrawRecord record -> draws.put(record);
+        }
+    }
+
+    public PictureUsage pictures() {
+        return pictures;
+    }
+
+    private void setCustomTexts(int number, Optional<CustomTexts> after) {
+        customTexts = Stream.concat(customTexts.stream().filter(each -> each.number() != number), after.stream())
+                .sorted(Comparator.comparingInt(CustomTexts::number))
+                .toList();
+    }
+
+    /** Returns the library's own texts by record number. The list is immutable, and replaced only if they change. */
+    public List<CustomTexts> customTexts() {
+        return customTexts;
+    }
+
+    /**
+     * Evicts COMPLETED reservations that can no longer affect a decision, oldest first and at most {@link
+     * Policy#forgottenPerEntryMax}. Must be called once before each command is decided, with the command's time stamp,
+     * so that all nodes evict the same reservations at the same entry.
+     *
+     * @return the evicted reservations, which now belong to the history on disk
+     */
+    public List<Reservation> evict(Instant now) {
+        return reservations.evict(now, policy.forgottenPerEntryMax());
+    }
+
+    /** Returns the cluster's identity, or empty before its first command. */
+    public Optional<Cluster> cluster() {
+        return cluster;
+    }
+
+    public Optional<User> user(UserId id) {
+        return users.get(id);
+    }
+
+    /**
+     * Finds the user with a student ID: by exact match, or else by {@linkplain TypedText normalized match}. The oldest
+     * release allowed several IDs with the same normalized form; such IDs must match exactly.
+     */
+    public Optional<User> userByStudentId(String studentId) {
+        return users.byStudentId(studentId);
+    }
+
+    /** Finds the user who is linked to an identity at the university. */
+    public Optional<User> userByIdentity(ExternalIdentity identity) {
+        return users.byIdentity(identity);
+    }
+
+    /** Finds the user with a card number or an email address, by normalized match. Empty unless exactly one matches. */
+    public Optional<User> userByField(ProfileField field, String text) {
+        return users.findUnique(field, text);
+    }
+
+    /** Returns whether an account other than {@code own} has this student ID or an equivalent spelling of it. */
+    public boolean isStudentIdTaken(String studentId, UserId own) {
+        return users.isStudentIdTaken(studentId, own, level);
+    }
+
+    /** Returns whether no other staff account exists that could restore this user's rights. Programs don't count. */
+    public boolean isLastAdministrator(User user) {
+        return users.isLastAdministrator(user);
+    }
+
+    public TermsOfUse terms() {
+        return places().details().get(Scope.ALL).map(TermsOfUse::of).orElse(TermsOfUse.NONE);
+    }
+
+    /** Returns the tag of the library's default language, or an empty string if staff have chosen none. */
+    public String defaultLanguage() {
+        return places().details()
+                .get(Scope.ALL)
+                .map(details -> details.library().get(LibraryDetail.DEFAULT_LANGUAGE))
+                .orElse("");
+    }
+
+    public UserTable accounts() {
+        return users;
+    }
+
+    /** Returns all users, ordered by id. */
+    public Collection<User> users() {
+        return users.all();
+    }
+
+    public Optional<Seat> seat(SeatId id) {
+        return seats.get(id.value());
+    }
+
+    /** Returns all seats, ordered by id. */
+    public Collection<Seat> seats() {
+        return seats.all();
+    }
+
+    public SeatIndex seatIndex() {
+        return index;
+    }
+
+    public DrawBook draws() {
+        return draws;
+    }
+
+    public MessageQueue messages() {
+        return messages;
+    }
+
+    public LoanBook loans() {
+        return loans;
+    }
+
+    /** Returns the scheduled steps for loans and allocations, earliest first. Callers must not modify the set. */
+    public SortedSet<LoanTask> loanTasks() {
+        return loans.tasks(retention.names(), level, calendars);
+    }
+
+    /** Returns whether an overdue loan can still be extended. */
+    public boolean canExtendLate(Loan loan, Instant now) {
+        return has(Behaviour.LATE_LOAN_EXTENSIONS)
+                && loan.canBeExtendedLate(now)
+                && !users.getOrPlaceholder(loan.user()).isErased();
+    }
+
+    /** Counts this object's changes of seats, rules, opening hours and place details. Only for local caches. */
+    public long catalogueVersion() {
+        return catalogueVersion;
+    }
+
+    /** Returns the booking rules. */
+    public RuleBook rules() {
+        return rules;
+    }
+
+    /** Returns the opening hours of all branches and areas. */
+    public Calendars calendars() {
+        return calendars;
+    }
+
+    /** Returns the names and details of branches and areas. */
+    public PlaceNames places() {
+        return places;
+    }
+
+    /** Returns whether a place that {@link PlaceNames#find} has returned exists. An area needs seats or settings. */
+    public boolean hasPlace(Scope place) {
+        return place.area().isEmpty() || seats().stream().anyMatch(place::contains) || places().hasSettings(place);
+    }
+
+    /** Returns the reservation, or empty if it doesn't exist or is no longer in memory. */
+    public Optional<Reservation> reservation(ReservationId id) {
+        return reservations.get(id).map(LiveReservation::toReservation);
+    }
+
+    /** Returns the seat's earliest live reservation that overlaps the slot. */
+    public Optional<Reservation> overlapping(SeatId seat, Slot slot) {
+        return reservations.overlapping(seat, slot).map(LiveReservation::toReservation);
+    }
+
+    /** Returns an immutable snapshot of a seat and its live reservations, or empty if the seat doesn't exist. */
+    public Optional<SeatSchedule> schedule(SeatId id) {
+        return seat(id).map(seat -> new SeatSchedule(seat, reservations.bySeat().of(id), heldPeriods(id)));
+    }
+
+    private List<Slot> heldPeriods(SeatId seat) {
+        Stream<Slot> offered = offersOf(seat).stream()
+                .flatMap(entry -> entry.offer().stream())
+                .filter(Offer::held)
+                .map(Offer::slot);
+        return Stream.concat(offered, checkedInEarly(seat).stream().flatMap(each -> each.earlyUse().stream()))
+                .toList();
+    }
+
+    /** Returns the seat's reservations that occupy it before their start; see {@link Reservation#earlyUse}. */
+    public List<Reservation> checkedInEarly(SeatId seat) {
+        List<LiveReservation> early = reservations.checkedInEarly(seat);
+        return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_OCCUPIES) ? List.of() : reservations(early);
+    }
+
+    /** Returns an immutable snapshot of all seats. The cost is proportional to the changes since the last call. */
+    public Timetable timetable() {
+        return reservations.bySeat().timetable(this::schedule);
+    }
+
+    /** Returns the user's live reservations, ordered by id. */
+    public List<Reservation> reservationsOf(UserId user) {
+        return reservations(reservations.of(user));
+    }
+
+    /**
+     * Returns the user's live reservations in their compact form, without converting them. The caller owns the list.
+     */
+    public List<LiveReservation> liveReservationsOf(UserId user) {
+        return reservations.of(user);
+    }
+
+    /** Returns the index of reservations that have guests or await approval. */
+    public PartyIndex parties() {
+        return reservations.parties();
+    }
+
+    /** Returns at most {@code max} live reservations whose deadline has passed by {@code now}, earliest first. */
+    public List<Reservation> dueReservations(Instant now, int max) {
+        return reservations(reservations.due(now, max));
+    }
+
+    /**
+     * Returns since when a gate has seen a member of the party inside the building, so that the reservation is checked
+     * in at its start. Below level 4 only the host counts.
+     */
+    public Optional<Instant> insideSince(Reservation reservation) {
+        if (!has(Behaviour.CHECK_IN_WHILE_INSIDE)
+                || reservation.status() != Reservation.Status.CONFIRMED
+                || reservation.isPending()) {
+            return Optional.empty();
+        }
+        Optional<Instant> since = insideSince(reservation.user(), reservation);
+        if (has(Behaviour.PARTY_PRESENCE)) {
+            for (UserId guest : reservation.party().confirmedGuests()) {
+                since = earlier(since, insideSince(guest, reservation));
+            }
+        }
+        return since;
+    }
+
+    private Optional<Instant> insideSince(UserId member, Reservation reservation) {
+        return user(member)
+                .flatMap(LibraryState::lastPassage)
+                .filter(passage -> passage.time().isBefore(reservation.slot().end())
+                        && passage.showsPresence(
+                                seat(reservation.seat()).orElseThrow().branch(), reservation.usableFrom()))
+                .map(Passage::time);
+    }
+
+    private static Optional<Passage> lastPassage(User user) {
+        return user.details().history().passage();
+    }
+
+    /** Reschedules the user's reservations and meetings after a change that affects {@link #insideSince}. */
+    private void updateArrivals(User user) {
+        for (Reservation each : Stream.concat(
+                        reservationsOf(user.id()).stream(), parties().confirmedBy(user.id()))
+                .toList()) {
+            if (reservations.get(each.id()).orElseThrow().isUserInside
+                    != insideSince(each).isPresent()) {
+                update(each);
+            }
+        }
+    }
+
+    /** Returns the waitlist entry, or empty if it never existed or has been removed. */
+    public Optional<WaitlistEntry> waitlistEntry(WaitlistId id) {
+        return waitlist.get(id);
+    }
+
+    /** Returns the user's waitlist entries, including notified ones, ordered by id. */
+    public List<WaitlistEntry> waitlistOf(UserId user) {
+        return waitlist.of(user);
+    }
+
+    /** Returns the total number of waitlist entries, including notified ones. */
+    public int waitlistSize() {
+        return waitlist.size();
+    }
+
+    /**
+     * Returns the branch's waitlist entries that are waiting or have an offer, ordered by id.
+     *
+     * @param after only entries with higher ids are returned
+     */
+    public List<WaitlistEntry> waitlistIn(String branch, WaitlistId after, int max) {
+        return waitlist.inBranch(branch, after, max);
+    }
+
+    public WaitlistIndex waitlist() {
+        return waitlist;
+    }
+
+    /**
+     * Returns the entry's position in its queue, from 1, or 0 if the user has been notified.
+     *
+     * @param max the position at which counting stops
+     */
+    public int positionInQueue(WaitlistEntry entry, int max) {
+        return entry.notified().isPresent() ? 0 : waitlist.position(entry, max);
+    }
+
+    /** Returns the waitlist entries that have an open offer of the seat, ordered by id. */
+    public List<WaitlistEntry> offersOf(SeatId seat) {
+        return waitlist.offersOf(seat);
+    }
+
+    /** Returns the waitlist entries for which the seat is held during any part of the slot. */
+    public Stream<WaitlistEntry> heldOffers(SeatId seat, Slot slot) {
+        return offersOf(seat).stream()
+                .filter(entry -> entry.offer()
+                        .filter(offer -> offer.held() && offer.slot().overlaps(slot))
+                        .isPresent());
+    }
+
+    /** Returns the next deadline. Eviction from memory has no deadline: it happens with the next command. */
+    public Optional<Instant> nextDue() {
+        Optional<Instant> due = earlier(
+                earlier(reservations.nextDue(), index.nextReportEnd()),
+                earlier(waitlist.nextOfferExpiry(), waitlist.nextExpiry()));
+        return loanTasks().isEmpty()
+                ? due
+                : earlier(due, Optional.of(loanTasks().first().due()));
+    }
+
+    /**
+     * Returns the time from which an outage would put somebody at a disadvantage: a check-in window, a break or an
+     * offer is open, or a deadline has passed. Empty below level 3, which doesn't detect outages.
+     */
+    public Optional<Instant> availabilityNeededSince() {
+        if (!has(Behaviour.FAIR_DEADLINES)) {
+            return Optional.empty();
+        }
+        return waitlist.nextOfferExpiry().isPresent()
+                ? Optional.of(Instant.EPOCH)
+                : earlier(reservations.awaitedSince(), reservations.nextDue());
+    }
+
+    /** Returns when the latest outage ended, or the epoch if there has been none. */
+    public Instant outageEnd() {
+        return outageEnd;
+    }
+
+    /** Records the end of an outage, or loads the stored value after a restart. */
+    public void recordOutageEnd(Instant moment) {
+        outageEnd = moment;
+    }
+
+    /** Returns the highest reservation id at the time when the cluster reached level 3, or 0 until then. */
+    public int lastReservationBelowLevelThree() {
+        return lastReservationBelowLevelThree;
+    }
+
+    public void restoreLastReservationBelowLevelThree(int id) {
+        lastReservationBelowLevelThree = id;
+    }
+
+    private static Optional<Instant> earlier(Optional<Instant> one, Optional<Instant> other) {
+        return other.isEmpty() || one.isPresent() && one.get().isBefore(other.get()) ? one : other;
+    }
+
+    /** Returns the number of reservations in memory. */
+    public int liveReservationCount() {
+        return reservations.size();
+    }
+
+    /** Returns the retention settings and the progress of deletion. */
+    public Retention retention() {
+        return retention;
+    }
+
+    /** Loads the stored value after a restart. */
+    public void restore(Retention stored) {
+        retention = stored;
+    }
+
+    /** Returns whether the cluster's level has the behaviour. */
+    public boolean has(Behaviour behaviour) {
+        return level.has(behaviour);
+    }
+
+    /** Returns the cluster's level. Rules ask {@link #has} instead. */
+    public Level level() {
+        return level;
+    }
+
+    /** Sets the level, such as the stored one after a restart. */
+    public void restore(Level stored) {
+        level = stored;
+        users().stream().filter(user -> lastPassage(user).isPresent()).forEach(this::updateArrivals);
+    }
+
+    /** Returns the most recent upgrade hold known to this node. */
+    public UpgradeHold upgradeHold() {
+        return upgradeHold;
+    }
+
+    /** Records an upgrade hold from the log or from another node, unless a newer one is known. */
+    public void restore(UpgradeHold known) {
+        upgradeHold = upgradeHold.newer(known);
+    }
+
+    /** Returns the last assigned record numbers. They never decrease, so no number is assigned twice. */
+    public LastIds lastIds() {
+        return lastIds;
+    }
+
+    /** Raises the last assigned record numbers to at least the given ones. */
+    public void restore(LastIds stored) {
+        lastIds = lastIds.atLeast(stored);
+    }
+
+    /** Adds or replaces a user, such as one loaded from disk. */
+    public void restore(User user) {
+        boolean isPassageNew =
+                !user(user.id()).flatMap(LibraryState::lastPassage).equals(lastPassage(user));
+        users.put(user);
+        if (isPassageNew) {
+            updateArrivals(user);
+        }
+        lastIds = lastIds.atLeast(new LastIds(user.id().value(), 0, 0, 0));
+    }
+
+    private Stream<PlaceRecord> placeSettings() {
+        return Stream.concat(rules.all().stream(), calendars.all().stream());
+    }
+
+    /** Adds or replaces a seat, such as one loaded from disk. */
+    public void restore(Seat seat) {
+        Optional<Seat> before = seat(seat.id());
+        pictures.replace(
+                before.map(old -> old.details().picture()).orElse(Picture.NONE),
+                seat.details().picture());
+        places.put(before, seat);
+        index.put(before, seat);
+        seats.put(seat.id().value(), seat);
+        reservations.bySeat().changed(seat.id());
+        lastIds = lastIds.atLeast(new LastIds(0, seat.id().value(), 0, 0));
+    }
+
+    /**
+     * Adds a live reservation, such as one loaded from disk. Load users and seats first, so that all reservations share
+     * their id objects.
+     *
+     * @throws IllegalStateException if the reservation is CANCELLED or NO_SHOW, or overlaps another one
+     */
+    public void restore(Reservation live) {
+        UserId user = user(live.user()).map(User::id).orElse(live.user());
+        SeatId seat = seat(live.seat()).map(Seat::id).orElse(live.seat());
+        reservations.add(new LiveReservation(live, user, seat, insideSince(live).isPresent()));
+        lastIds = lastIds.atLeast(new LastIds(0, 0, live.id().value(), 0));
+    }
+
+    /** Adds or replaces a waitlist entry, such as one loaded from disk. */
+    public void restore(WaitlistEntry entry) {
+        waitlist.put(entry);
+        offerChanged(entry);
+        lastIds = lastIds.atLeast(new LastIds(0, 0, 0, entry.id().value()));
+    }
+
+    private void offerChanged(WaitlistEntry entry) {
+        entry.offer().map(Offer::seat).ifPresent(reservations.bySeat()::changed);
+    }
+
+    /** Loads the stored value after a restart. */
+    public void restore(Cluster stored) {
+        cluster = Optional.of(stored);
+    }
+
+    /** Returns a hash of the whole state; equal states have equal hashes. Slow, so meant for operators and tests. */
+    public long hash() {
+        return StateHash.of(this, reservations.all(), waitlist.all());
+    }
+
+    private static List<Reservation> reservations(Collection<LiveReservation> found) {
+        return found.stream().map(LiveReservation::toReservation).toList();
+    }
+}

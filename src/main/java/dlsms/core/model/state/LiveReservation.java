@@ -1,0 +1,181 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Party;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.StableHash;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The compact in-memory form of a {@link Reservation}, less than half its size. Times are in microseconds. Immutable,
+ * because other threads read it through a {@link Timetable}.
+ */
+public final class LiveReservation {
+
+    /** The placeholder for an absent time. */
+    private static final long NO_TIME = Long.MIN_VALUE;
+
+    final int id;
+    final UserId user;
+    final SeatId seat;
+    final long start;
+    final long end;
+    private final long created;
+    private final long checkedIn;
+    private final long checkInDeadline;
+    private final Reservation.Status status;
+    private final ReservationDetails details;
+
+    /** Whether the user is to be checked in at the start. Derived from the party's latest gate passages. */
+    final boolean isUserInside;
+
+    /** The user and seat ids are passed separately, so that reservations can share these objects. */
+    LiveReservation(Reservation reservation, UserId user, SeatId seat, boolean isUserInside) {
+        this.id = reservation.id().value();
+        this.user = user;
+        this.seat = seat;
+        this.isUserInside = isUserInside;
+        this.start = Micros.of(reservation.slot().start());
+        this.end = Micros.of(reservation.slot().end());
+        this.created = Micros.of(reservation.created());
+        this.status = reservation.status();
+        this.details = reservation.details().equals(ReservationDetails.DEFAULT)
+                ? ReservationDetails.DEFAULT
+                : reservation.details();
+        this.checkedIn = reservation.checkedIn().map(Micros::of).orElse(NO_TIME);
+        this.checkInDeadline = reservation.checkInDeadline().map(Micros::of).orElse(NO_TIME);
+    }
+
+    /** Converts a reservation that is not in the state yet to the compact form. */
+    public static LiveReservation of(Reservation reservation) {
+        return new LiveReservation(reservation, reservation.user(), reservation.seat(), false);
+    }
+
+    public boolean hasId(ReservationId other) {
+        return id == other.value();
+    }
+
+    /** Returns the number of the stay's first reservation. */
+    public int stayNumber() {
+        return details.origin().map(first -> first.id().value()).orElse(id);
+    }
+
+    public SeatId seat() {
+        return seat;
+    }
+
+    public long start() {
+        return start;
+    }
+
+    public long end() {
+        return end;
+    }
+
+    /** Returns the start of the time that counts towards quotas; see {@link Reservation#countedSlot}. */
+    public long countedStart() {
+        return details.countedFrom().isEmpty()
+                ? start
+                : Math.clamp(Micros.of(details.countedFrom().get()), start, end);
+    }
+
+    boolean isCheckedInEarly() {
+        return status == Reservation.Status.CHECKED_IN && checkedIn != NO_TIME && checkedIn < start;
+    }
+
+    /** Returns whether the daily, weekly, monthly and term limits ignore this reservation. */
+    public boolean isUncounted() {
+        return details.uncounted();
+    }
+
+    /** Returns whether the limits on the number of reservations ignore this reservation's stay. */
+    public boolean isInterrupted() {
+        return details.interrupted();
+    }
+
+    public Reservation.Status status() {
+        return status;
+    }
+
+    Party party() {
+        return details.party();
+    }
+
+    public boolean overlaps(long otherStart, long otherEnd) {
+        return start < otherEnd && otherStart < end;
+    }
+
+    public Reservation toReservation() {
+        var slot = new Slot(Micros.toInstant(start), Micros.toInstant(end));
+        return new Reservation(
+                new ReservationId(id),
+                user,
+                seat,
+                slot,
+                status,
+                Micros.toInstant(created),
+                toOptionalInstant(checkedIn),
+                toOptionalInstant(checkInDeadline),
+                details);
+    }
+
+    private static Optional<Instant> toOptionalInstant(long moment) {
+        return moment == NO_TIME ? Optional.empty() : Optional.of(Micros.toInstant(moment));
+    }
+
+    /**
+     * Returns since when somebody must be able to act, in microseconds: from the start, during the last minutes for
+     * guests or an approval, and throughout a break.
+     */
+    long awaitedSince(long graceMicros) {
+        if (status != Reservation.Status.CONFIRMED) {
+            return 0;
+        }
+        Optional<Instant> pendingUntil = party().deadline();
+        return pendingUntil.isEmpty() ? start : Math.min(start, Micros.of(pendingUntil.get()) - graceMicros);
+    }
+
+    /** Returns whether the user has yet to check in or to return from a break. */
+    boolean isAwaited() {
+        return status == Reservation.Status.CONFIRMED
+                || status == Reservation.Status.CHECKED_IN && checkInDeadline != NO_TIME;
+    }
+
+    /** Returns the reservation's next deadline, in microseconds. */
+    long nextDeadline(long graceMicros) {
+        if (isUserInside
+                || details.noCheckIn()
+                        && status == Reservation.Status.CONFIRMED
+                        && party().deadline().isEmpty()) {
+            return start;
+        }
+        if (status == Reservation.Status.CHECKED_IN) {
+            return checkInDeadline == NO_TIME ? end : Math.min(checkInDeadline, end);
+        }
+        long released = checkInDeadline == NO_TIME ? start + graceMicros : checkInDeadline;
+        Optional<Instant> pendingUntil = party().deadline();
+        return pendingUntil.isEmpty() ? released : Math.min(released, Micros.of(pendingUntil.get()));
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add(id)
+                .add(user.value())
+                .add(seat.value())
+                .add(start)
+                .add(end)
+                .add(created)
+                .add(checkedIn);
+        hash.add(status.name());
+        // The oldest release has no check-in deadline and must compute the same hash.
+        if (checkInDeadline != NO_TIME) {
+            hash.add(checkInDeadline);
+        }
+        details.hashInto(hash);
+    }
+}

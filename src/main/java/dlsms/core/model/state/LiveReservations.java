@@ -1,0 +1,142 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The reservations held in memory: all CONFIRMED and CHECKED_IN ones, and the COMPLETED ones that a new reservation
+ * could still overlap. Each of them occupies its seat.
+ */
+final class LiveReservations {
+
+    private final long graceMicros;
+    private final long retentionMicros;
+    private final NumberMap<LiveReservation> byId = new NumberMap<>();
+    private final ReservationsBySeat bySeat = new ReservationsBySeat();
+    private final NumberMap<LiveReservation> byUser = new NumberMap<>();
+    private final NumberMap<LiveReservation> openByDeadline = new NumberMap<>();
+    private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
+    private final NumberMap<LiveReservation> awaited = new NumberMap<>();
+    private final NumberMap<LiveReservation> checkedInEarly = new NumberMap<>(); // by seat
+    private final PartyIndex parties = new PartyIndex();
+
+    LiveReservations(Policy policy) {
+        this.graceMicros = policy.noShowGrace().toNanos() / 1_000;
+        this.retentionMicros = policy.reservationMax().toNanos() / 1_000;
+    }
+
+    void add(LiveReservation live) {
+        if (!live.status().occupiesSeat() || byId.get(live.id, live.id).isPresent()) {
+            throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " is over or known");
+        }
+        bySeat.add(live); // must come first, because it rejects an overlapping reservation
+        byId.add(live.id, live.id, live);
+        byUser.add(live.user.value(), live.id, live);
+        queueOf(live).add(queueKey(live), live.id, live);
+        parties.add(live);
+        if (live.isCheckedInEarly()) {
+            checkedInEarly.add(live.seat.value(), live.id, live);
+        }
+        if (live.isAwaited()) {
+            awaited.add(live.awaitedSince(graceMicros), live.id, live);
+        }
+    }
+
+    /** @throws IllegalStateException if the reservation is not in memory */
+    void remove(ReservationId id) {
+        remove(get(id).orElseThrow(() -> new IllegalStateException("reservation " + id + " is not live")));
+    }
+
+    /** Removes a reservation from memory, if it is there. */
+    void removeIfPresent(ReservationId id) {
+        get(id).ifPresent(this::remove);
+    }
+
+    Optional<LiveReservation> get(ReservationId id) {
+        return byId.get(id.value(), id.value());
+    }
+
+    /** Returns all reservations in memory, ordered by id. */
+    List<LiveReservation> all() {
+        return byId.values();
+    }
+
+    List<LiveReservation> of(UserId user) {
+        return byUser.values(user.value(), user.value(), Integer.MAX_VALUE);
+    }
+
+    int size() {
+        return byId.size();
+    }
+
+    /** Returns the seat's earliest reservation that overlaps the slot. */
+    Optional<LiveReservation> overlapping(SeatId seat, Slot slot) {
+        return bySeat.of(seat).overlapping(Micros.of(slot.start()), Micros.of(slot.end()));
+    }
+
+    List<LiveReservation> checkedInEarly(SeatId seat) {
+        return checkedInEarly.isEmpty()
+                ? List.of()
+                : checkedInEarly.values(seat.value(), seat.value(), Integer.MAX_VALUE);
+    }
+
+    PartyIndex parties() {
+        return parties;
+    }
+
+    ReservationsBySeat bySeat() {
+        return bySeat;
+    }
+
+    /** Returns at most {@code max} reservations whose deadline has passed by {@code now}, earliest first. */
+    List<LiveReservation> due(Instant now, int max) {
+        return openByDeadline.values(Long.MIN_VALUE, Micros.of(now), max);
+    }
+
+    /** Returns the earliest {@link LiveReservation#awaitedSince} of the reservations whose users are not present. */
+    Optional<Instant> awaitedSince() {
+        return awaited.first().map(live -> Micros.toInstant(live.awaitedSince(graceMicros)));
+    }
+
+    Optional<Instant> nextDue() {
+        return openByDeadline.first().map(live -> Micros.toInstant(queueKey(live)));
+    }
+
+    /** Removes and returns the completed reservations that new reservations can no longer overlap as of {@code now}. */
+    List<Reservation> evict(Instant now, int max) {
+        List<LiveReservation> old = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - retentionMicros, max);
+        if (old.isEmpty()) {
+            return List.of(); // fast path: this runs for every command
+        }
+        old.forEach(this::remove);
+        return old.stream().map(LiveReservation::toReservation).toList();
+    }
+
+    private void remove(LiveReservation live) {
+        bySeat.remove(live);
+        parties.remove(live);
+        if (live.isCheckedInEarly()) {
+            checkedInEarly.remove(live.seat.value(), live.id);
+        }
+        awaited.remove(live.awaitedSince(graceMicros), live.id);
+        byId.remove(live.id, live.id);
+        byUser.remove(live.user.value(), live.id);
+        queueOf(live).remove(queueKey(live), live.id);
+    }
+
+    private NumberMap<LiveReservation> queueOf(LiveReservation live) {
+        return live.status() == Reservation.Status.COMPLETED ? completedByEnd : openByDeadline;
+    }
+
+    private long queueKey(LiveReservation live) {
+        return live.status() == Reservation.Status.COMPLETED ? live.end : live.nextDeadline(graceMicros);
+    }
+}

@@ -1,0 +1,163 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Announcement;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.MessagePriority;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The queue of outgoing messages, with the position up to which notices have been processed. Not thread-safe. */
+public final class MessageQueue {
+
+    private static final Comparator<QueuedMessage> BY_TIME =
+            Comparator.comparing(QueuedMessage::nextAttempt).thenComparing(QueuedMessage::id);
+
+    private final SortedMap<String, QueuedMessage> byId = new TreeMap<>();
+    // One time-ordered lane per channel and priority, so that bulk messages don't delay more urgent ones.
+    private final Map<MessageChannel, Map<MessagePriority, NavigableSet<QueuedMessage>>> lanes =
+            new EnumMap<>(MessageChannel.class);
+    private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
+    private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
+    private Optional<MessageProgress> progress = Optional.empty();
+    private List<Webhook> webhooks = List.of();
+
+    private NavigableSet<QueuedMessage> lane(QueuedMessage message) {
+        return lane(message.channel(), message.notice().priority());
+    }
+
+    private NavigableSet<QueuedMessage> lane(MessageChannel channel, MessagePriority priority) {
+        return lanes.computeIfAbsent(channel, any -> new EnumMap<>(MessagePriority.class))
+                .computeIfAbsent(priority, any -> new TreeSet<>(BY_TIME));
+    }
+
+    public void apply(LibraryEvent.MessagesChanged event) {
+        event.webhooks().ifPresent(this::restore);
+        event.progress().ifPresent(this::restore);
+        event.removed().forEach(this::remove);
+        event.put().forEach(this::restore);
+        event.announcements().forEach(this::restore);
+    }
+
+    /** Restores a message after a restart, or replaces the one with the same id. */
+    public void restore(QueuedMessage message) {
+        remove(message.id());
+        byId.put(message.id(), message);
+        lane(message).add(message);
+        adjustWebhookCount(message, 1);
+    }
+
+    public void restore(MessageProgress stored) {
+        progress = Optional.of(stored);
+    }
+
+    public void restore(List<Webhook> stored) {
+        webhooks = List.copyOf(stored);
+    }
+
+    public void restore(Announcement announcement) {
+        announcements.put(announcement.key(), announcement);
+    }
+
+    /** Returns the announcements, newest first. */
+    public List<Announcement> announcements() {
+        return announcements.values().stream()
+                .sorted(Comparator.comparing(Announcement::number).reversed())
+                .toList();
+    }
+
+    /** Returns all webhooks, including disabled ones, ordered by name. */
+    public List<Webhook> webhooks() {
+        return webhooks;
+    }
+
+    public Optional<Webhook> webhook(String name) {
+        return webhooks.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private void remove(String id) {
+        Optional.ofNullable(byId.remove(id)).ifPresent(message -> {
+            lane(message).remove(message);
+            adjustWebhookCount(message, -1);
+        });
+    }
+
+    private void adjustWebhookCount(QueuedMessage message, int change) {
+        if (message.channel() == MessageChannel.WEBHOOK) {
+            sizeByWebhook.merge(message.target(), change, (known, more) -> known + more == 0 ? null : known + more);
+        }
+    }
+
+    public int sizeFor(Webhook webhook) {
+        return sizeByWebhook.getOrDefault(webhook.name(), 0);
+    }
+
+    /** Returns the queue's progress, or empty if no message was ever created. */
+    public Optional<MessageProgress> progress() {
+        return progress;
+    }
+
+    public Optional<QueuedMessage> get(String id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    /** All messages, ordered by id. */
+    public Collection<QueuedMessage> all() {
+        return byId.values();
+    }
+
+    public int size() {
+        return byId.size();
+    }
+
+    /**
+     * The progress and the size of the queue.
+     *
+     * @param progress empty if no message was ever created
+     * @param userMessageCount the number of queued messages, excluding those to webhooks
+     */
+    public record QueueStatus(Optional<MessageProgress> progress, int userMessageCount) {}
+
+    public QueueStatus status() {
+        return new QueueStatus(progress, size() - size(MessageChannel.WEBHOOK));
+    }
+
+    public int size(MessageChannel channel) {
+        return Stream.of(MessagePriority.values())
+                .mapToInt(priority -> lane(channel, priority).size())
+                .sum();
+    }
+
+    /**
+     * Returns at most {@code max} due messages of a channel, by priority and then oldest first. Attempts scheduled more
+     * than {@link QueuedMessage#RETRY_DELAY_MAX} ahead count as due, because only a wrong clock can have scheduled
+     * them.
+     */
+    public List<QueuedMessage> due(MessageChannel channel, Instant now, int max) {
+        return Stream.of(MessagePriority.values())
+                .flatMap(priority -> due(lane(channel, priority), now))
+                .limit(max)
+                .toList();
+    }
+
+    private static Stream<QueuedMessage> due(NavigableSet<QueuedMessage> lane, Instant now) {
+        Instant latest = now.plus(QueuedMessage.RETRY_DELAY_MAX);
+        return Stream.concat(
+                lane.stream().takeWhile(message -> !message.nextAttempt().isAfter(now)),
+                lane.descendingSet().stream()
+                        .takeWhile(message -> message.nextAttempt().isAfter(latest)));
+    }
+}

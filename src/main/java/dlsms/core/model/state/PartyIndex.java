@@ -1,0 +1,70 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Guest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.UserId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** An index of the reservations that have guests or await approval. Not thread-safe. */
+public final class PartyIndex {
+
+    private final NumberMap<LiveReservation> byGuest = new NumberMap<>();
+    private final NumberMap<LiveReservation> completedByGuest = new NumberMap<>();
+    private final NumberMap<LiveReservation> byApprovalDeadline = new NumberMap<>();
+
+    void add(LiveReservation live) {
+        live.party()
+                .distinctGuests()
+                .forEach(guest -> guestIndexFor(live).add(guest.user().value(), live.id, live));
+        if (live.status() == Reservation.Status.CONFIRMED) {
+            live.party().approveBy().ifPresent(by -> byApprovalDeadline.add(Micros.of(by), live.id, live));
+        }
+    }
+
+    void remove(LiveReservation live) {
+        live.party()
+                .guests()
+                .forEach(guest -> guestIndexFor(live).remove(guest.user().value(), live.id));
+        live.party().approveBy().ifPresent(by -> byApprovalDeadline.remove(Micros.of(by), live.id));
+    }
+
+    private NumberMap<LiveReservation> guestIndexFor(LiveReservation live) {
+        return live.status().isOpen() ? byGuest : completedByGuest;
+    }
+
+    /** Returns the reservations to which the user is invited, whatever the answer, ordered by id. */
+    public List<Reservation> invitationsOf(UserId guest) {
+        return byGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
+                .map(LiveReservation::toReservation)
+                .toList();
+    }
+
+    /** Returns the reservations that the user has confirmed as a guest, ordered by id. */
+    public Stream<Reservation> confirmedBy(UserId guest) {
+        return invitationsOf(guest).stream().filter(each -> each.party().isConfirmedBy(guest));
+    }
+
+    /** Returns the completed reservations in memory that the user had confirmed as a guest, ordered by id. */
+    public Stream<Reservation> attendedBy(UserId guest) {
+        return completed(guest).filter(each -> each.party().isConfirmedBy(guest));
+    }
+
+    /** Returns the open reservations, and the completed ones in memory, that the user has declined as a guest. */
+    public Stream<Reservation> declinedBy(UserId guest) {
+        return Stream.concat(invitationsOf(guest).stream(), completed(guest))
+                .filter(each ->
+                        each.party().guest(guest).filter(Guest::hasDeclined).isPresent());
+    }
+
+    private Stream<Reservation> completed(UserId guest) {
+        return completedByGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
+                .map(LiveReservation::toReservation);
+    }
+
+    /** Returns the reservations that await approval, ordered by deadline. */
+    public Stream<Reservation> awaitingApproval() {
+        return byApprovalDeadline.values().stream().map(LiveReservation::toReservation);
+    }
+}

@@ -1,0 +1,136 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.TypedText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Resolves typed branch and area names to one stored spelling. The oldest release treated each spelling as a different
+ * branch or area, so names added by that release keep their own spelling.
+ */
+public final class PlaceNames {
+
+    private final SpellingIndex branches = new SpellingIndex();
+    private final SpellingIndex areas = new SpellingIndex(); // the areas of all branches
+
+    private final Supplier<Stream<? extends PlaceRecord>> settings;
+
+    private PlaceTable<PlaceDetails> details = PlaceTable.empty();
+
+    /**
+     * @param settings supplies the settings of all scopes, which still apply to an area that temporarily has no seats
+     */
+    PlaceNames(Supplier<Stream<? extends PlaceRecord>> settings) {
+        this.settings = settings;
+    }
+
+    /** Returns the details that staff have set for the library, its branches and its areas. */
+    public PlaceTable<PlaceDetails> details() {
+        return details;
+    }
+
+    /** Returns the areas that currently need no check-in code because their screens are offline. */
+    public List<Scope> areasWithScreensOffline() {
+        return details.all().stream()
+                .filter(place -> place.screensOfflineSince().isPresent())
+                .map(PlaceDetails::scope)
+                .toList();
+    }
+
+    void put(PlaceDetails settings) {
+        details = details.with(settings);
+    }
+
+    void remove(PlaceDetails gone) {
+        details = details.without(gone.number());
+    }
+
+    /** @param before the seat before the change, or empty if it is new */
+    void put(Optional<Seat> before, Seat seat) {
+        branches.put(before.map(Seat::branch), seat.branch(), seat.id());
+        areas.put(before.map(Seat::area), seat.area(), seat.id());
+    }
+
+    /** Returns whether a branch with this name has any seats. */
+    public boolean hasBranch(String typed) {
+        return branches.find(typed).isPresent();
+    }
+
+    /** Returns a branch's or area's details, including its display names, or empty details if staff have set none. */
+    public PlaceDetails detailsOf(Scope place) {
+        return details.get(place).orElseGet(() -> PlaceDetails.empty(0, place));
+    }
+
+    /** Returns the stored spelling of a branch name, or empty if the branch doesn't exist or its name is empty. */
+    public Optional<String> findBranch(String typed) {
+        return Optional.of(typed).filter(this::hasBranch).map(this::branch).filter(name -> !name.isEmpty());
+    }
+
+    /** Returns the scope with its names in their stored spelling, or empty if the branch doesn't exist. */
+    public Optional<Scope> find(Scope typed) {
+        String group = ProfileField.GROUP.clean(typed.group());
+        if (typed.branch().isEmpty()) {
+            return Optional.of(Scope.ALL.of(group));
+        }
+        return hasBranch(typed.branch())
+                ? Optional.of(
+                        new Scope(branch(typed.branch()), typed.area().isEmpty() ? "" : area(typed.area()), group))
+                : Optional.empty();
+    }
+
+    /**
+     * Resolves a branch name in a batch that may add new branches.
+     *
+     * @param added the spellings of the batch's new names, by key; a new name is added to this map
+     */
+    public String branch(String typed, Map<String, String> added) {
+        return hasBranch(typed)
+                ? branch(typed)
+                : added.computeIfAbsent("b" + TypedText.key(typed), key -> branch(typed));
+    }
+
+    /** Resolves an area name in the same way as a branch name. */
+    public String area(String typed, Map<String, String> added) {
+        return areas.find(typed).isPresent()
+                ? area(typed)
+                : added.computeIfAbsent("a" + TypedText.key(typed), key -> area(typed));
+    }
+
+    /** Returns the stored spelling of a branch name or, for an unknown branch, the normalized input. */
+    public String branch(String typed) {
+        return branches.find(typed).orElseGet(() -> TypedText.clean(typed));
+    }
+
+    /** Resolves an area name in the same way as a branch name. */
+    public String area(String typed) {
+        return areas.find(typed)
+                .or(() -> typed.isEmpty() ? Optional.empty() : areaWithoutSeats(typed))
+                .orElseGet(() -> TypedText.clean(typed));
+    }
+
+    /** Returns whether the area has any settings, even if it currently has no seats. */
+    public boolean hasSettings(Scope area) {
+        return allSettings()
+                .anyMatch(each -> each.scope().branch().equals(area.branch())
+                        && each.scope().area().equals(area.area()));
+    }
+
+    private Stream<? extends PlaceRecord> allSettings() {
+        return Stream.concat(settings.get(), details.all().stream());
+    }
+
+    private Optional<String> areaWithoutSeats(String typed) {
+        return allSettings()
+                .map(each -> each.scope().area())
+                .filter(area -> TypedText.areEquivalent(area, typed))
+                .findFirst();
+    }
+}

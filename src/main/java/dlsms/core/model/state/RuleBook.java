@@ -1,0 +1,202 @@
+package dlsms.core.model.state;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.Behaviour;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The booking rules of all scopes. For each rule, the value of the narrowest scope applies. Within one scope, rules for
+ * a date range override undated rules, and a range that begins later overrides an earlier one. Among rules for the
+ * same dates, those for fewer weekdays override those for more. Not thread-safe.
+ */
+public final class RuleBook {
+
+    private static final Comparator<BookingRules> PRECEDENCE = Comparator.comparing((BookingRules each) ->
+                    each.terms().days().map(RuleTerms.Days::first).orElse(LocalDate.MIN))
+            .reversed()
+            .thenComparing(each -> each.terms().days().map(RuleTerms.Days::last).orElse(LocalDate.MAX))
+            .thenComparing(each -> each.terms().weekdays(), RuleBook::compareWeekdays);
+
+    private final LibraryState state;
+    private final TreeMap<Integer, BookingRules> byNumber = new TreeMap<>();
+    private final TreeMap<Scope, List<BookingRules>> byScope = new TreeMap<>();
+    private final TreeSet<LocalDate> boundaryDays = new TreeSet<>(); // days on which rules begin or cease to apply
+    private final Set<BookingRule> rulesSetAnywhere = EnumSet.noneOf(BookingRule.class);
+    private final Set<BookingRule> rulesSetLocally = EnumSet.noneOf(BookingRule.class);
+    private boolean hasWeekdays;
+
+    // Caches the effective rules by first day and scope, because one command looks up the same rules many times.
+    private final TreeMap<LocalDate, TreeMap<Scope, EffectiveRules>> cache = new TreeMap<>();
+    private Optional<EffectiveRules> lastLookup = Optional.empty();
+
+    /**
+     * The effective rules of a scope.
+     *
+     * @param from see {@link #firstEquivalentDay}
+     * @param sources for each rule, the record that supplies its value
+     */
+    public record EffectiveRules(LocalDate from, BookingRules rules, Map<BookingRule, BookingRules> sources) {}
+
+    RuleBook(LibraryState state) {
+        this.state = state;
+    }
+
+    /** Orders fewer weekdays before more, and equally many by the first day in which they differ. */
+    private static int compareWeekdays(List<DayOfWeek> one, List<DayOfWeek> other) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return Boolean.compare(one.isEmpty(), other.isEmpty());
+        }
+        return one.size() != other.size()
+                ? Integer.compare(one.size(), other.size())
+                : Arrays.compare(one.toArray(DayOfWeek[]::new), other.toArray(DayOfWeek[]::new));
+    }
+
+    void put(BookingRules rules) {
+        byNumber.put(rules.number(), rules);
+        rebuildIndex();
+    }
+
+    void remove(int number) {
+        byNumber.remove(number);
+        rebuildIndex();
+    }
+
+    private void rebuildIndex() {
+        byScope.clear();
+        boundaryDays.clear();
+        rulesSetAnywhere.clear();
+        rulesSetLocally.clear();
+        hasWeekdays = false;
+        cache.clear();
+        lastLookup = Optional.empty();
+        for (BookingRules each : byNumber.values().stream().sorted(PRECEDENCE).toList()) {
+            byScope.computeIfAbsent(each.scope(), scope -> new ArrayList<>()).add(each);
+            each.terms()
+                    .days()
+                    .ifPresent(days -> boundaryDays.addAll(
+                            List.of(days.first(), days.last().plusDays(1))));
+            hasWeekdays |= !each.terms().weekdays().isEmpty();
+            each.rules().forEach(rulesSetAnywhere::add);
+            if (!each.scope().branch().isEmpty()) {
+                each.rules().forEach(rulesSetLocally::add);
+            }
+        }
+    }
+
+    /** Returns all rule records, ordered by number. */
+    public Collection<BookingRules> all() {
+        return Collections.unmodifiableCollection(byNumber.values());
+    }
+
+    /** Returns the rules set for exactly this scope and the dates and weekdays of the terms, if any. */
+    public Optional<BookingRules> get(Scope scope, RuleTerms terms) {
+        return byScope.getOrDefault(scope, List.of()).stream()
+                .filter(each -> each.terms().hasSameDays(terms))
+                .findFirst();
+    }
+
+    /** Returns the effective rules for a reservation that starts at this moment. The result is cached. */
+    public BookingRules at(Scope scope, Instant moment) {
+        return byNumber.isEmpty() ? BookingRules.NONE : cached(scope, moment).rules();
+    }
+
+    /** Returns the effective rules of a day. The result is cached. */
+    public BookingRules at(Scope scope, LocalDate day) {
+        return byNumber.isEmpty()
+                ? BookingRules.NONE
+                : cachedFrom(scope, firstEquivalentDay(day)).rules();
+    }
+
+    /** Returns the scope that supplies the rule's effective value, or empty if the rule is not set. */
+    public Optional<Scope> sourceScope(BookingRule rule, Scope scope, Instant moment) {
+        return byNumber.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(cached(scope, moment).sources().get(rule)).map(BookingRules::scope);
+    }
+
+    private EffectiveRules cached(Scope scope, Instant moment) {
+        return cachedFrom(scope, dependsOnDay() ? firstEquivalentDay(day(scope, moment)) : LocalDate.MIN);
+    }
+
+    private EffectiveRules cachedFrom(Scope scope, LocalDate from) {
+        if (lastLookup.isEmpty()
+                || !lastLookup.get().from().equals(from)
+                || !lastLookup.get().rules().scope().equals(scope)) {
+            lastLookup = Optional.of(cache.computeIfAbsent(from, any -> new TreeMap<>())
+                    .computeIfAbsent(scope, any -> resolve(scope, from)));
+        }
+        return lastLookup.get();
+    }
+
+    /** Returns the day whose rules apply at {@code moment}: its opening day, and below level 4 its local date. */
+    public LocalDate day(Scope scope, Instant moment) {
+        Calendar calendar = state.calendars().at(scope.of(""));
+        return state.has(Behaviour.RULES_OF_EACH_DAY) ? calendar.openingDay(moment) : calendar.day(moment);
+    }
+
+    /** Returns the first day that lies in the same date ranges and, if any rule depends on it, has the same weekday. */
+    private LocalDate firstEquivalentDay(LocalDate day) {
+        LocalDate first = Optional.ofNullable(boundaryDays.floor(day)).orElse(LocalDate.MIN);
+        return hasWeekdays ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;
+    }
+
+    /** Returns whether any rules apply only on certain days. */
+    public boolean dependsOnDay() {
+        return hasWeekdays || !boundaryDays.isEmpty();
+    }
+
+    /** Returns whether the rule is set in any scope. */
+    public boolean isSet(BookingRule rule) {
+        return rulesSetAnywhere.contains(rule);
+    }
+
+    /** Returns whether any branch or area has its own value for the rule. */
+    public boolean dependsOnPlace(BookingRule rule) {
+        return rulesSetLocally.contains(rule);
+    }
+
+    /** Like {@link #at}, but doesn't cache the result, because callers may pass arbitrary scopes. */
+    public BookingRules resolve(Scope scope, Instant moment) {
+        return resolve(scope, day(scope, moment)).rules();
+    }
+
+    /** Returns the effective rules of a day with their sources, without caching them. */
+    public EffectiveRules resolve(Scope scope, LocalDate day) {
+        var merged = new BookingRules(0, scope, new TreeMap<>());
+        var sources = new EnumMap<BookingRule, BookingRules>(BookingRule.class);
+        for (Scope place : scope.narrowestFirst().reversed()) {
+            for (BookingRules each : byScope.getOrDefault(place, List.of()).reversed()) {
+                if (each.terms().appliesOn(day)) {
+                    merged = merged.overriddenBy(each);
+                    each.rules().forEach(rule -> sources.put(rule, each));
+                }
+            }
+        }
+        return new EffectiveRules(firstEquivalentDay(day), merged, sources);
+    }
+
+    /** Returns the record number of these rules, or an unused one for new rules. Empty if no number is left. */
+    public Optional<Integer> numberFor(Scope scope, RuleTerms terms) {
+        return get(scope, terms).map(BookingRules::number).or(() -> PlaceTable.freeNumber(byNumber.keySet()));
+    }
+}

@@ -1,0 +1,229 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatOccupancy;
+import dlsms.core.model.value.Micros;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The live reservations of one seat, sorted by start. They never overlap, so they are also sorted by end, and a lookup
+ * needs to check only one neighbour.
+ *
+ * <p>They are stored in runs, which are small sorted arrays. A change returns a new instance that shares all but one or
+ * two runs with the old instance.
+ */
+final class SeatReservations {
+
+    static final SeatReservations NONE = new SeatReservations(new Run[0], new long[0]);
+
+    /** The maximum size of a run. Copying this many reservations costs less than a lookup. */
+    private static final int RUN_SIZE_MAX = 32;
+
+    /** Each run holds at least one reservation. */
+    private final Run[] runs;
+
+    /** The start time of each run's first reservation, so that a search reads only this array. */
+    private final long[] firstStarts;
+
+    private SeatReservations(Run[] runs, long[] firstStarts) {
+        this.runs = runs;
+        this.firstStarts = firstStarts;
+    }
+
+    /** A sorted array of reservations. Start times are kept in a separate array for memory locality. */
+    private record Run(long[] starts, LiveReservation[] reservations) {
+
+        int size() {
+            return starts.length;
+        }
+
+        /** Returns the index of the last reservation that starts at or before the moment, or -1 if there is none. */
+        int floor(long micros) {
+            int found = Arrays.binarySearch(starts, micros);
+            return found >= 0 ? found : -found - 2;
+        }
+
+        Run slice(int from, int to) {
+            return new Run(Arrays.copyOfRange(starts, from, to), Arrays.copyOfRange(reservations, from, to));
+        }
+
+        Run with(int index, LiveReservation live) {
+            var more = new Run(Arrays.copyOf(starts, size() + 1), Arrays.copyOf(reservations, size() + 1));
+            for (int at = size(); at > index; at--) {
+                more.starts[at] = starts[at - 1];
+                more.reservations[at] = reservations[at - 1];
+            }
+            more.starts[index] = live.start;
+            more.reservations[index] = live;
+            return more;
+        }
+
+        Run without(int index) {
+            Run less = slice(0, size() - 1);
+            for (int at = index; at < less.size(); at++) {
+                less.starts[at] = starts[at + 1];
+                less.reservations[at] = reservations[at + 1];
+            }
+            return less;
+        }
+    }
+
+    boolean isEmpty() {
+        return runs.length == 0;
+    }
+
+    /**
+     * Returns a copy with this reservation.
+     *
+     * @throws IllegalStateException if it overlaps another
+     */
+    SeatReservations with(LiveReservation live) {
+        if (isEmpty()) {
+            long[] starts = {live.start};
+            return new SeatReservations(new Run[] {new Run(starts, new LiveReservation[] {live})}, starts);
+        }
+        int at = runOf(live.start);
+        int before = runs[at].floor(live.start);
+        Optional<LiveReservation> next = firstAfter(at, before, live.start);
+        if (next.isPresent() && next.get().start < live.end) {
+            throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " overlaps another");
+        }
+        Run run = runs[at].with(before + 1, live);
+        if (run.size() <= RUN_SIZE_MAX) {
+            return withRunReplaced(at, run);
+        }
+        // Most new reservations start after all others. In that case keep the full run and begin a new one.
+        int half = at == runs.length - 1 && live.start == run.starts()[RUN_SIZE_MAX] ? RUN_SIZE_MAX : RUN_SIZE_MAX / 2;
+        return withRunReplaced(at, run.slice(0, half), run.slice(half, run.size()));
+    }
+
+    /**
+     * Returns a copy without this reservation.
+     *
+     * @throws IllegalStateException if the seat doesn't have the reservation
+     */
+    SeatReservations without(LiveReservation live) {
+        int at = isEmpty() ? 0 : runOf(live.start);
+        int index = isEmpty() ? -1 : runs[at].floor(live.start);
+        if (index < 0 || runs[at].reservations()[index] != live) {
+            throw new IllegalStateException("reservation " + live.id + " is none of seat " + live.seat);
+        }
+        return runs[at].size() == 1 ? withRunReplaced(at) : withRunReplaced(at, runs[at].without(index));
+    }
+
+    private SeatReservations withRunReplaced(int at, Run... replacement) {
+        Run[] all = Arrays.copyOf(runs, runs.length - 1 + replacement.length);
+        if (replacement.length == 1 && replacement[0].starts()[0] == firstStarts[at]) {
+            all[at] = replacement[0];
+            return new SeatReservations(all, firstStarts);
+        }
+        long[] firsts = Arrays.copyOf(firstStarts, all.length);
+        for (int i = 0; i < replacement.length; i++) {
+            all[at + i] = replacement[i];
+            firsts[at + i] = replacement[i].starts()[0];
+        }
+        for (int i = at + 1; i < runs.length; i++) {
+            all[i - 1 + replacement.length] = runs[i];
+            firsts[i - 1 + replacement.length] = firstStarts[i];
+        }
+        return new SeatReservations(all, firsts);
+    }
+
+    /** Returns the earliest reservation that overlaps the interval. */
+    Optional<LiveReservation> overlapping(long start, long end) {
+        return firstAfter(start).filter(first -> first.start < end);
+    }
+
+    /** Returns the seat's holder at that moment, and the interval in which the holder doesn't change. */
+    SeatOccupancy occupancyAt(long micros) {
+        Optional<LiveReservation> before = floor(micros);
+        Optional<LiveReservation> holder = before.filter(live -> live.end > micros);
+        if (holder.isPresent()) {
+            Reservation replacement = holder.get().toReservation();
+            return new SeatOccupancy(Optional.of(replacement), replacement.slot());
+        }
+        return SeatOccupancy.free(
+                before.map(live -> Micros.toInstant(live.end)),
+                higher(micros).map(live -> Micros.toInstant(live.start)));
+    }
+
+    /** Returns at most {@code max} reservations that end after that moment, ordered by start. */
+    List<Reservation> endingAfter(long micros, int max) {
+        var found = new ArrayList<Reservation>();
+        Optional<LiveReservation> next = firstAfter(micros);
+        while (next.isPresent() && found.size() < max) {
+            found.add(next.get().toReservation());
+            next = higher(next.get().start);
+        }
+        return found;
+    }
+
+    /** Returns the earliest time, from {@code micros} on, at which the seat is free for {@code length} microseconds. */
+    long nextFree(long micros, long length) {
+        long from = micros;
+        Optional<LiveReservation> next = firstAfter(micros);
+        while (next.isPresent() && next.get().start < from + length) {
+            from = next.get().end;
+            next = higher(next.get().start);
+        }
+        return from;
+    }
+
+    private Optional<LiveReservation> firstAfter(long micros) {
+        if (isEmpty()) {
+            return Optional.empty();
+        }
+        int at = runOf(micros);
+        return firstAfter(at, runs[at].floor(micros), micros);
+    }
+
+    /**
+     * Returns the first reservation that ends after that moment.
+     *
+     * @param index the result of {@link Run#floor} for that moment in the run {@code at}
+     */
+    private Optional<LiveReservation> firstAfter(int at, int index, long micros) {
+        return from(at, index >= 0 && runs[at].reservations()[index].end > micros ? index : index + 1);
+    }
+
+    /** Returns the last reservation that starts at or before the moment. */
+    private Optional<LiveReservation> floor(long micros) {
+        if (isEmpty()) {
+            return Optional.empty();
+        }
+        Run run = runs[runOf(micros)];
+        int index = run.floor(micros);
+        return index < 0 ? Optional.empty() : Optional.of(run.reservations()[index]);
+    }
+
+    /** Returns the first reservation that starts after the moment. */
+    private Optional<LiveReservation> higher(long micros) {
+        if (isEmpty()) {
+            return Optional.empty();
+        }
+        int at = runOf(micros);
+        return from(at, runs[at].floor(micros) + 1);
+    }
+
+    /**
+     * Returns the reservation at this index in a run or, if the index is past the end, the next run's first
+     * reservation.
+     */
+    private Optional<LiveReservation> from(int at, int index) {
+        if (index < runs[at].size()) {
+            return Optional.of(runs[at].reservations()[index]);
+        }
+        return at + 1 == runs.length
+                ? Optional.empty()
+                : Optional.of(runs[at + 1].reservations()[0]);
+    }
+
+    /** Returns the index of the last run that starts at or before the moment, or 0 if there is none. */
+    private int runOf(long micros) {
+        int found = Arrays.binarySearch(firstStarts, micros);
+        return found >= 0 ? found : Math.max(0, -found - 2);
+    }
+}

@@ -1,0 +1,292 @@
+package dlsms.core.model.state;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Announcement;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.NameRetention;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.PlanShape;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.OneTimeCode;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.StableHash;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * Hashes the whole state field by field, because the JVM's hash codes of enums and objects differ between processes.
+ * The hash of a released level must never change, so it must not depend on class or field names.
+ */
+final class StateHash {
+
+    private final StableHash hash = new StableHash();
+    private final boolean usesLevelTwoStrings;
+
+    private StateHash(Level level) {
+        usesLevelTwoStrings = !level.has(Behaviour.FIELD_BASED_HASH);
+    }
+
+    static long of(LibraryState state, Collection<LiveReservation> reservations, Collection<WaitlistEntry> waitlist) {
+        var hasher = new StateHash(state.level());
+        state.cluster().ifPresent(hasher::add);
+        hasher.add(state.lastIds());
+        hasher.add(state.retention());
+        hasher.add(state.level());
+        if (!state.outageEnd().equals(Instant.EPOCH)) {
+            hasher.hash.add(Micros.of(state.outageEnd()));
+        }
+        hasher.addSize(state.users()).forEach(hasher::add);
+        hasher.addSize(state.seats()).forEach(hasher::add);
+        hasher.addSize(reservations).forEach(live -> live.hashInto(hasher.hash));
+        hasher.addSize(waitlist).forEach(hasher::add);
+        // Hashed only if set: the oldest release lacks this data and must compute the same hash.
+        if (!state.rules().all().isEmpty()) {
+            hasher.addSize(state.rules().all()).forEach(hasher::add);
+        }
+        if (!state.calendars().all().isEmpty()) {
+            hasher.addSize(state.calendars().all()).forEach(hasher::add);
+        }
+        if (!state.places().details().all().isEmpty()) {
+            hasher.addSize(state.places().details().all()).forEach(hasher::add);
+        }
+        state.messages().progress().ifPresent(hasher::add);
+        state.messages().all().forEach(hasher::add);
+        state.messages().webhooks().forEach(hasher::add);
+        state.messages().announcements().forEach(hasher::add);
+        state.loans().all().forEach(hasher::add);
+        state.draws().all().forEach(record -> record.hashInto(hasher.hash));
+        state.customTexts().forEach(hasher::add);
+        return hasher.hash.value();
+    }
+
+    private void add(LoanRecord record) {
+        if (usesLevelTwoStrings) {
+            hash.add(LevelTwoHashStrings.of(record));
+        } else {
+            new LoanHash(hash).add(record);
+        }
+    }
+
+    // Only clusters from level 2 on have messages.
+    private void add(MessageProgress progress) {
+        if (usesLevelTwoStrings) {
+            hash.add(LevelTwoHashStrings.of(progress.lastProcessed()));
+        } else {
+            hash.add(progress.lastProcessed().index())
+                    .add(progress.lastProcessed().number());
+        }
+        hash.add(Micros.of(progress.remindedUntil())).add(progress.sent()).add(progress.dropped());
+    }
+
+    private void add(Webhook webhook) {
+        hash.add(webhook.name()).add(webhook.url()).add(webhook.secret()).add(webhook.problem());
+        webhook.extraKinds().forEach(kind -> hash.add(kind.name()));
+        if (webhook.ownActions() || !webhook.token().isEmpty()) {
+            hash.add(webhook.ownActions()).add(webhook.token());
+        }
+    }
+
+    private void add(Announcement announcement) {
+        hash.add(announcement.number()).add(announcement.firstIndex()).add(announcement.lastIndex());
+        hash.add(Micros.of(announcement.time()))
+                .add(announcement.reason())
+                .add(announcement.people().size());
+        announcement.people().numbers().forEach(hash::add);
+        announcement.told().numbers().forEach(hash::add);
+    }
+
+    private void add(QueuedMessage message) {
+        hash.add(message.id()).add(message.attempts()).add(message.problem());
+        hash.add(Micros.of(message.nextAttempt())).add(Micros.of(message.usefulUntil()));
+    }
+
+    private <T> Collection<T> addSize(Collection<T> records) {
+        hash.add(records.size());
+        return records;
+    }
+
+    private void add(Cluster cluster) {
+        hash.add(cluster.id()).add(cluster.tokenSecret());
+    }
+
+    private void add(LastIds last) {
+        hash.add(last.user()).add(last.seat()).add(last.reservation()).add(last.waitlist());
+    }
+
+    private void add(Retention retention) {
+        hash.add(retention.days()).add(retention.oldestKept());
+        // Hashed only if set: older releases lack this setting and must compute the same hash.
+        if (!retention.names().equals(NameRetention.FOREVER)) {
+            hash.add(retention.names().days()).add(Micros.of(retention.names().droppedBefore()));
+        }
+    }
+
+    // Hashed only if set: the oldest release lacks this data and must compute the same hash.
+    private void add(Level level) {
+        if (level.has(Behaviour.STORED_LEVEL)) {
+            hash.add(level.number());
+        }
+    }
+
+    private void add(User user) {
+        hash.add(user.id().value()).add(user.studentId()).add(user.name()).add(user.passwordHash());
+        hash.add(user.isStaff()).add(Micros.of(user.created()));
+        // Hashed only if set: the oldest release lacks these fields and must compute the same hash.
+        if (user.role() == Role.OPERATOR) {
+            hash.add("operator");
+        }
+        if (!user.details().equals(AccountDetails.NEW)) {
+            add(user.details());
+        }
+    }
+
+    private void add(AccountDetails standing) {
+        hash.add(standing.group()).add(standing.card()).add(standing.isBlocked());
+        ProfileField.ADDED_AFTER_LEVEL_ONE.stream()
+                .filter(field -> !standing.profile().get(field).isEmpty())
+                .forEach(field -> hash.add(field.name()).add(standing.profile().get(field)));
+        AccountFlag.ADDED_AFTER_LEVEL_ONE.stream().filter(standing::has).forEach(flag -> hash.add(flag.name()));
+        standing.signInCode().ifPresent(code -> hash.add(code.hash()).add(Micros.of(code.expiresAt())));
+        standing.signInCode().filter(OneTimeCode::byFullStaff).ifPresent(code -> hash.add("by full staff"));
+        addSize(standing.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
+        add(standing.pausedUntil());
+        add(standing.signedOutTime());
+        standing.access().hashInto(hash);
+        standing.history().hashInto(hash);
+        standing.identities()
+                .forEach(identity -> hash.add("identity").add(identity.issuer()).add(identity.subject()));
+        standing.subscriptions().forEach(this::add);
+        standing.profile().bouncedAt().ifPresent(moment -> hash.add("bounced").add(Micros.of(moment)));
+        if (!standing.profile().pageLanguage().isEmpty()) {
+            hash.add("page language").add(standing.profile().pageLanguage());
+        }
+    }
+
+    private void add(PushSubscription subscription) {
+        hash.add("subscription").add(subscription.endpoint()).add(Micros.of(subscription.created()));
+        hash.add(subscription.keys().publicKey()).add(subscription.keys().authSecret());
+    }
+
+    private void add(Seat seat) {
+        hash.add(seat.id().value()).add(seat.branch()).add(seat.area());
+        hash.add(seat.power()).add(seat.monitor()).add(seat.maintenance());
+        // Hashed only if set: the oldest release lacks this data and must compute the same hash.
+        if (!seat.label().isEmpty()) {
+            hash.add(seat.label());
+        }
+        seat.details().hashInto(hash);
+    }
+
+    private void add(WaitlistEntry entry) {
+        hash.add(entry.id().value()).add(entry.user().value()).add(entry.branch());
+        hash.add(entry.seat().map(SeatId::value).orElse(0)).add(Micros.of(entry.created()));
+        add(entry.desired());
+        add(entry.notified());
+        // Hashed only if set: older releases lack these fields and must compute the same hash.
+        entry.end().ifPresent(end -> hash.add("until").add(Micros.of(end)));
+        if (!entry.area().isEmpty()) {
+            hash.add("area").add(entry.area());
+        }
+        entry.requirements()
+                .ifPresent(needs -> hash.add(String.join(" ", needs.features()))
+                        .add(needs.people())
+                        .add(needs.acceptsRooms()));
+        entry.offer().ifPresent(offer -> {
+            hash.add(offer.seat().value()).add(Micros.of(offer.until())).add(offer.held());
+            hash.add(Micros.of(offer.slot().start())).add(Micros.of(offer.slot().end()));
+        });
+    }
+
+    private void add(BookingRules rules) {
+        add(rules.number(), rules.scope());
+        rules.values().forEach((rule, value) -> hash.add(rule.name()).add(value));
+        rules.terms().texts().forEach((rule, text) -> hash.add(rule.name()).add(text));
+        rules.terms()
+                .days()
+                .ifPresent(days ->
+                        hash.add(days.first().toEpochDay()).add(days.last().toEpochDay()));
+        rules.terms().weekdays().forEach(day -> hash.add(day.name()));
+        if (!rules.terms().explanation().isEmpty()) {
+            hash.add(rules.terms().explanation());
+        }
+        rules.since().values().forEach(moment -> hash.add(Micros.of(moment)));
+    }
+
+    private void add(OpeningHours set) {
+        add(set.number(), set.scope());
+        set.zone().ifPresent(zone -> {
+            hash.add(zone.zone()).add(zone.data()).add(Micros.of(zone.until()));
+            zone.changes().forEach(change -> hash.add(Micros.of(change.at())).add(change.seconds()));
+        });
+        set.hours().week().forEach((day, open) -> {
+            hash.add(day.getValue());
+            addSize(open).forEach(this::add);
+        });
+        set.hours().special().forEach((day, special) -> {
+            hash.add(day.toEpochDay()).add(special.reason());
+            addSize(special.open()).forEach(this::add);
+        });
+    }
+
+    private void add(PlaceDetails set) {
+        add(set.number(), set.scope());
+        hash.add(set.name()).add(set.floor()).add(set.contact());
+        set.plan().forEach(this::add);
+        set.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
+        PlaceNameField.namesWithField(set.translatedNames())
+                .forEach((language, name) -> hash.add(language.field()).add(name));
+        PlaceNameField.namesWithoutField(set.translatedNames())
+                .forEach((tag, name) -> hash.add(tag).add(name));
+        set.picture().hashInto(hash);
+        set.screenOutage().ifPresent(off -> {
+            hash.add(Micros.of(off.since()));
+            add(off.until());
+        });
+    }
+
+    private void add(CustomTexts own) {
+        hash.add(own.number()).add(own.language()).add(own.texts().size());
+        own.texts().forEach((key, text) -> hash.add(key).add(text));
+    }
+
+    private void add(PlanShape shape) {
+        if (usesLevelTwoStrings) {
+            hash.add(LevelTwoHashStrings.of(shape));
+        } else {
+            hash.add(shape.kind().name()).add(shape.text());
+            hash.add(shape.x()).add(shape.y()).add(shape.width()).add(shape.height());
+        }
+    }
+
+    private void add(int number, Scope scope) {
+        hash.add(number).add(scope.branch()).add(scope.area()).add(scope.group());
+    }
+
+    private void add(OpenSpan open) {
+        hash.add(open.from()).add(open.until());
+    }
+
+    private void add(Optional<Instant> moment) {
+        hash.add(moment.isPresent()).add(moment.map(Micros::of).orElse(0L));
+    }
+}

@@ -1,0 +1,99 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.value.SeatId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A snapshot of all seats and their live reservations. Immutable, so any thread may read it while the state changes.
+ *
+ * <p>Consecutive snapshots share all pages of seats that have not changed.
+ */
+public final class Timetable {
+
+    static final Timetable EMPTY = new Timetable(new TreeMap<>(), 0);
+
+    /** The number of seats per page. Changing one seat copies its whole page. */
+    private static final int PAGE_SEATS = 64;
+
+    /**
+     * The pages, keyed by seat number divided by {@link #PAGE_SEATS}. An element is null if that seat doesn't exist.
+     */
+    private final SortedMap<Integer, SeatSchedule[]> pages;
+
+    private final int size;
+
+    private Timetable(SortedMap<Integer, SeatSchedule[]> pages, int size) {
+        this.pages = pages;
+        this.size = size;
+    }
+
+    /** Returns the number of seats. */
+    public int size() {
+        return size;
+    }
+
+    public Optional<SeatSchedule> seat(SeatId id) {
+        return Optional.ofNullable(pages.get(id.value() / PAGE_SEATS)).map(page -> page[id.value() % PAGE_SEATS]);
+    }
+
+    /** Returns all seats, ordered by id. */
+    public List<SeatSchedule> seats() {
+        var all = new ArrayList<SeatSchedule>(size);
+        for (SeatSchedule[] page : pages.values()) {
+            for (SeatSchedule seat : page) {
+                if (seat != null) {
+                    all.add(seat);
+                }
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Returns the seats that were added or changed since {@code before}, ordered by id. Cheap if {@code before} is an
+     * earlier snapshot of the same state.
+     */
+    public List<SeatSchedule> changedSince(Timetable before) {
+        var changed = new ArrayList<SeatSchedule>();
+        pages.forEach((number, page) -> {
+            SeatSchedule[] old = before.pages.get(number);
+            if (page == old) {
+                return;
+            }
+            for (int at = 0; at < PAGE_SEATS; at++) {
+                if (page[at] != null && (old == null || page[at] != old[at])) {
+                    changed.add(page[at]);
+                }
+            }
+        });
+        return changed;
+    }
+
+    /**
+     * Returns the next snapshot.
+     *
+     * @param changed the added and changed seats, ordered by id
+     */
+    Timetable with(List<SeatSchedule> changed) {
+        var next = new TreeMap<>(pages);
+        int added = 0;
+        int copied = -1; // the page that was copied last
+        for (SeatSchedule seat : changed) {
+            int number = seat.seat().id().value();
+            int page = number / PAGE_SEATS;
+            if (page != copied) {
+                next.put(page, next.containsKey(page) ? next.get(page).clone() : new SeatSchedule[PAGE_SEATS]);
+                copied = page;
+            }
+            SeatSchedule[] seats = next.get(page);
+            added += Objects.isNull(seats[number % PAGE_SEATS]) ? 1 : 0;
+            seats[number % PAGE_SEATS] = seat;
+        }
+        return new Timetable(next, size + added);
+    }
+}

@@ -1,0 +1,107 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.WaitlistId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The waitlist entries for one seat, area or branch that have not been notified. The lowest id is the oldest. */
+final class WaitQueue {
+
+    /** An upper bound on the length of a reservation, even on a 25-hour day. */
+    private static final Duration SPAN_MAX = Duration.ofDays(2);
+
+    private final TreeSet<WaitlistId> all = new TreeSet<>();
+    private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
+    private final TreeMap<Instant, TreeSet<WaitlistId>> byTime = new TreeMap<>();
+    private final TreeMap<Slot, Map<Optional<SeatRequirements>, TreeSet<WaitlistId>>> bySpan =
+            new TreeMap<>(Slot.ORDER);
+
+    void add(WaitlistEntry entry) {
+        all.add(entry.id());
+        entry.span()
+                .map(span -> bySpan.computeIfAbsent(span, key -> new LinkedHashMap<>())
+                        .computeIfAbsent(entry.requirements(), key -> new TreeSet<>()))
+                .or(() -> entry.desired().map(desired -> byTime.computeIfAbsent(desired, time -> new TreeSet<>())))
+                .orElse(forAnyTime)
+                .add(entry.id());
+    }
+
+    void remove(WaitlistEntry entry) {
+        all.remove(entry.id());
+        forAnyTime.remove(entry.id());
+        entry.desired().ifPresent(desired -> remove(byTime, desired, entry.id()));
+        entry.span()
+                .ifPresent(span -> bySpan.computeIfPresent(span, (same, byNeeds) -> {
+                    remove(byNeeds, entry.requirements(), entry.id());
+                    return byNeeds.isEmpty() ? null : byNeeds;
+                }));
+    }
+
+    private static <K> void remove(Map<K, TreeSet<WaitlistId>> waiting, K key, WaitlistId id) {
+        waiting.computeIfPresent(key, (same, ids) -> {
+            ids.remove(id);
+            return ids.isEmpty() ? null : ids;
+        });
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    Optional<WaitlistId> oldest() {
+        return all.stream().findFirst();
+    }
+
+    /**
+     * Returns the entry's position in the queue, from 1. An entry with {@link WaitlistEntry#requirements} counts only
+     * the entries for overlapping periods, because each day's rush adds hundreds.
+     *
+     * @param max the position at which counting stops
+     */
+    int position(WaitlistEntry entry, int max) {
+        List<TreeSet<WaitlistId>> competing = entry.requirements().isPresent()
+                ? overlappingSpans(entry.span().orElseThrow(), any -> true)
+                : List.of(all);
+        return (int) competing.stream()
+                        .flatMap(ids -> ids.headSet(entry.id()).stream())
+                        .limit(max - 1L)
+                        .count()
+                + 1;
+    }
+
+    /**
+     * Returns the entries whose requested period overlaps {@code freed}, in one set per period and needs.
+     *
+     * @param isFree tests whether the seat is available for a whole period; called once per period
+     */
+    List<TreeSet<WaitlistId>> overlappingSpans(Slot freed, Predicate<Slot> isFree) {
+        var earliest = new Slot(freed.start().minus(SPAN_MAX), Instant.MIN);
+        return bySpan.subMap(earliest, new Slot(freed.end(), Instant.MIN)).entrySet().stream()
+                .filter(each -> each.getKey().overlaps(freed) && isFree.test(each.getKey()))
+                .flatMap(each -> each.getValue().values().stream())
+                .toList();
+    }
+
+    /**
+     * Returns the oldest entry that is for any time, or for a moment within {@code freed}.
+     *
+     * @param isEligible selects the eligible entries
+     */
+    Optional<WaitlistId> oldestMatching(Slot freed, Predicate<WaitlistId> isEligible) {
+        Stream<TreeSet<WaitlistId>> inPeriod = byTime.subMap(freed.start(), true, freed.end(), false).values().stream();
+        return Stream.concat(Stream.of(forAnyTime), inPeriod)
+                .flatMap(ids -> ids.stream().filter(isEligible).limit(1))
+                .min(WaitlistId::compareTo);
+    }
+}

@@ -1,0 +1,265 @@
+package dlsms.core.model.state;
+
+import dlsms.core.model.Offer;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The waitlist, with one queue per seat, area and branch. Entries for a specific seat take precedence over entries for
+ * its area, and those over entries for its branch.
+ */
+public final class WaitlistIndex {
+
+    private static final Comparator<WaitlistEntry> BY_OFFER_EXPIRY = Comparator.comparing(
+                    (WaitlistEntry entry) -> entry.offer().orElseThrow().until())
+            .thenComparing(WaitlistEntry::id);
+
+    private final TreeMap<WaitlistId, WaitlistEntry> entries = new TreeMap<>();
+    private final TreeMap<UserId, TreeMap<WaitlistId, WaitlistEntry>> byUser = new TreeMap<>();
+    private final TreeMap<SeatId, WaitQueue> queuesBySeat = new TreeMap<>();
+    private final TreeMap<Scope, WaitQueue> queuesByPlace = new TreeMap<>(); // an area or a whole branch
+    private final TreeSet<WaitlistEntry> offers = new TreeSet<>(BY_OFFER_EXPIRY);
+    private final TreeMap<SeatId, List<WaitlistEntry>> offersBySeat = new TreeMap<>();
+    private final TreeSet<WaitlistEntry> expiring = new TreeSet<>(
+            Comparator.comparing((WaitlistEntry entry) -> entry.end().orElseThrow())
+                    .thenComparing(WaitlistEntry::id));
+    private int spanEntryCount;
+
+    /** Adds the entry, or replaces the one with its number. */
+    void put(WaitlistEntry entry) {
+        remove(entry.id());
+        entries.put(entry.id(), entry);
+        if (entry.requirements().isPresent() && entry.offer().isEmpty()) {
+            expiring.add(entry);
+        }
+        byUser.computeIfAbsent(entry.user(), user -> new TreeMap<>()).put(entry.id(), entry);
+        entry.offer().ifPresent(offer -> {
+            offers.add(entry);
+            offersBySeat.merge(
+                    offer.seat(),
+                    List.of(entry),
+                    (before, added) -> Stream.concat(before.stream(), added.stream())
+                            .sorted(Comparator.comparing(WaitlistEntry::id))
+                            .toList());
+        });
+        if (entry.notified().isEmpty()) {
+            spanEntryCount += entry.span().isPresent() ? 1 : 0;
+            entry.seat()
+                    .map(seat -> queuesBySeat.computeIfAbsent(seat, key -> new WaitQueue()))
+                    .orElseGet(() -> queuesByPlace.computeIfAbsent(placeOf(entry), key -> new WaitQueue()))
+                    .add(entry);
+        }
+    }
+
+    void remove(WaitlistId id) {
+        get(id).ifPresent(entry -> {
+            entries.remove(id);
+            entry.requirements().ifPresent(any -> expiring.remove(entry));
+            spanEntryCount -= entry.notified().isEmpty() && entry.span().isPresent() ? 1 : 0;
+            entry.offer().ifPresent(offer -> {
+                offers.remove(entry);
+                offersBySeat.computeIfPresent(offer.seat(), (seat, before) -> without(before, entry));
+            });
+            byUser.get(entry.user()).remove(id);
+            byUser.computeIfPresent(entry.user(), (user, remaining) -> remaining.isEmpty() ? null : remaining);
+            entry.seat()
+                    .ifPresentOrElse(
+                            seat -> removeFromQueue(queuesBySeat, seat, entry),
+                            () -> removeFromQueue(queuesByPlace, placeOf(entry), entry));
+        });
+    }
+
+    Optional<WaitlistEntry> get(WaitlistId id) {
+        return Optional.ofNullable(entries.get(id));
+    }
+
+    public Collection<WaitlistEntry> all() {
+        return Collections.unmodifiableCollection(entries.values());
+    }
+
+    List<WaitlistEntry> of(UserId user) {
+        return List.copyOf(byUser.getOrDefault(user, new TreeMap<>()).values());
+    }
+
+    /**
+     * Returns the branch's entries that are waiting or have an offer, ordered by id.
+     *
+     * @param after only entries with higher ids are returned
+     */
+    List<WaitlistEntry> inBranch(String branch, WaitlistId after, int max) {
+        return entries.tailMap(after, false).values().stream()
+                .filter(entry -> entry.branch().equals(branch)
+                        && (entry.notified().isEmpty() || entry.offer().isPresent()))
+                .limit(max)
+                .toList();
+    }
+
+    /** Returns the entries whose offer has expired by {@code now}, earliest first. */
+    public List<WaitlistEntry> expiredOffers(Instant now, int max) {
+        return offers.stream()
+                .takeWhile(entry -> !entry.offer().orElseThrow().until().isAfter(now))
+                .limit(max)
+                .toList();
+    }
+
+    /** Returns the entries that have an open offer of the seat, ordered by id. */
+    List<WaitlistEntry> offersOf(SeatId seat) {
+        return offersBySeat.getOrDefault(seat, List.of());
+    }
+
+    private static List<WaitlistEntry> without(List<WaitlistEntry> entries, WaitlistEntry removed) {
+        List<WaitlistEntry> remaining =
+                entries.stream().filter(each -> !each.id().equals(removed.id())).toList();
+        return remaining.isEmpty() ? null : remaining;
+    }
+
+    /** Returns when the next offer expires. */
+    Optional<Instant> nextOfferExpiry() {
+        return offers.isEmpty() ? Optional.empty() : offers.first().offer().map(Offer::until);
+    }
+
+    Optional<Instant> nextExpiry() {
+        return expiring.isEmpty() ? Optional.empty() : expiring.first().end();
+    }
+
+    /**
+     * Returns the entries that must be removed because their period has ended; see {@link WaitlistEntry#requirements}.
+     */
+    public List<WaitlistEntry> expired(Instant now, int max) {
+        return expiring.stream()
+                .takeWhile(entry -> !entry.end().orElseThrow().isAfter(now))
+                .limit(max)
+                .toList();
+    }
+
+    int size() {
+        return entries.size();
+    }
+
+    /** Returns the oldest waiting entry for the seat, or else for its area, or else for its branch. */
+    public Optional<WaitlistEntry> oldest(Seat seat) {
+        return queuesFor(seat)
+                .flatMap(queue -> queue.oldest().stream())
+                .findFirst()
+                .flatMap(this::get);
+    }
+
+    /** Returns the seat's first waiting entry that requests any time, or a moment within {@code freed}. */
+    public Optional<WaitlistEntry> oldestMatching(Seat seat, Slot freed, Predicate<WaitlistEntry> eligibility) {
+        Predicate<WaitlistId> ids = id -> eligibility.test(entries.get(id));
+        return queuesFor(seat)
+                .flatMap(queue -> queue.oldestMatching(freed, ids).stream())
+                .findFirst()
+                .flatMap(this::get);
+    }
+
+    /** Returns whether any waiting entry requests a period with a start and an end. */
+    public boolean hasSpanEntries() {
+        return spanEntryCount > 0;
+    }
+
+    /** Returns whether anybody is waiting for exactly this seat. */
+    public boolean hasEntriesForSeat(SeatId seat) {
+        return queuesBySeat.containsKey(seat);
+    }
+
+    /**
+     * Returns whether anybody is waiting for any seat of the area or its branch, for a period that overlaps {@code
+     * freed}.
+     *
+     * @param spanFilter selects the periods to consider
+     */
+    public boolean hasEntriesForArea(Scope area, Slot freed, Predicate<Slot> spanFilter) {
+        return Stream.of(area, new Scope(area.branch(), ""))
+                .flatMap(place -> Optional.ofNullable(queuesByPlace.get(place)).stream())
+                .anyMatch(queue -> !queue.overlappingSpans(freed, spanFilter).isEmpty());
+    }
+
+    /**
+     * Returns the oldest entry whose requested period overlaps {@code freed}. If an entry from a rush or a draw is
+     * waiting, only age counts, so that nobody can overtake it by naming a seat or an area.
+     *
+     * @param isFree tests whether the seat is available for a whole period
+     * @param eligibility filters for eligible entries, tried in order until one matches
+     */
+    public Optional<WaitlistEntry> oldestForSpan(
+            Seat seat, Slot freed, Predicate<Slot> isFree, List<Predicate<WaitlistEntry>> eligibility) {
+        List<List<TreeSet<WaitlistId>>> separate = queuesFor(seat)
+                .map(queue -> queue.overlappingSpans(freed, isFree).stream()
+                        .filter(ids -> entries.get(ids.first()).accepts(seat))
+                        .toList())
+                .toList();
+        List<TreeSet<WaitlistId>> merged =
+                separate.stream().flatMap(List::stream).toList();
+        List<List<TreeSet<WaitlistId>>> queues = merged.stream()
+                        .anyMatch(ids -> entries.get(ids.first()).requirements().isPresent())
+                ? List.of(merged)
+                : separate;
+        return eligibility.stream()
+                .flatMap(each -> queues.stream().flatMap(ids -> oldest(ids, each).stream()))
+                .findFirst();
+    }
+
+    /** Returns the oldest matching entry. Merges the sets lazily and stops at the first match. */
+    private Optional<WaitlistEntry> oldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> eligibility) {
+        var next = new TreeMap<WaitlistId, TreeSet<WaitlistId>>();
+        all.forEach(ids -> next.put(ids.first(), ids));
+        while (!next.isEmpty()) {
+            var first = next.pollFirstEntry();
+            WaitlistEntry entry = entries.get(first.getKey());
+            if (eligibility.test(entry)) {
+                return Optional.of(entry);
+            }
+            Optional.ofNullable(first.getValue().higher(first.getKey()))
+                    .ifPresent(id -> next.put(id, first.getValue()));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the entry's position in its queue, from 1.
+     *
+     * @param entry an entry that has not been notified
+     */
+    int position(WaitlistEntry entry, int max) {
+        return entry.seat()
+                .map(queuesBySeat::get)
+                .orElseGet(() -> queuesByPlace.get(placeOf(entry)))
+                .position(entry, max);
+    }
+
+    private static Scope placeOf(WaitlistEntry entry) {
+        return new Scope(entry.branch(), entry.area());
+    }
+
+    /** Returns the queues of the seat, its area and its branch, in that order. */
+    private Stream<WaitQueue> queuesFor(Seat seat) {
+        return Stream.of(
+                        Optional.ofNullable(queuesBySeat.get(seat.id())),
+                        Optional.ofNullable(queuesByPlace.get(new Scope(seat.branch(), seat.area()))),
+                        Optional.ofNullable(queuesByPlace.get(new Scope(seat.branch(), ""))))
+                .flatMap(Optional::stream);
+    }
+
+    private static <K> void removeFromQueue(TreeMap<K, WaitQueue> queuesByKey, K key, WaitlistEntry entry) {
+        queuesByKey.computeIfPresent(key, (sameKey, waiting) -> {
+            waiting.remove(entry);
+            return waiting.isEmpty() ? null : waiting;
+        });
+    }
+}

@@ -1,0 +1,53 @@
+package dlsms.core.model.value;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A staff role and the branches in which a user has it.
+ *
+ * @param branches the names of the branches; empty if the role applies everywhere or nowhere
+ * @param everywhere whether the role applies to all branches, including future ones
+ */
+public record Assignment(StaffRole role, List<String> branches, boolean everywhere) {
+
+    public static final Assignment NONE = managerOf(List.of());
+
+    public Assignment {
+        everywhere |= role == StaffRole.ADMINISTRATOR;
+        branches = everywhere ? List.of() : List.copyOf(branches);
+        role = everywhere || !branches.isEmpty() ? role : StaffRole.MANAGER;
+    }
+
+    public static Assignment managerOf(List<String> branches) {
+        return new Assignment(StaffRole.MANAGER, branches, false);
+    }
+
+    /** Returns whether the role applies anywhere. */
+    public boolean isAssigned() {
+        return everywhere || !branches.isEmpty();
+    }
+
+    /** Returns whether this assignment gives every permission of the other one, in each of its branches. */
+    public boolean includes(Assignment other) {
+        return !other.isAssigned()
+                || role.permissions().containsAll(other.role.permissions())
+                        && (everywhere || !other.everywhere && branches.containsAll(other.branches));
+    }
+
+    /** Returns the assignment with each branch name replaced, in sorted order. */
+    public Assignment withBranchesRenamed(UnaryOperator<String> name) {
+        return new Assignment(
+                role, branches.stream().map(name).distinct().sorted().toList(), everywhere);
+    }
+
+    /** Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}, unlike a manager of single branches. */
+    public boolean needsStaffRoles() {
+        return role != StaffRole.MANAGER || everywhere;
+    }
+
+    /** Returns the behaviour that a cluster needs to store the assignment. */
+    public Behaviour requiredBehaviour() {
+        return needsStaffRoles() ? Behaviour.STAFF_ROLES : Behaviour.ACCOUNT_MANAGEMENT;
+    }
+}

@@ -1,0 +1,274 @@
+package dlsms.core.model.value;
+
+/**
+ * A command, rule or format that a cluster uses only from a certain {@link Level} on. Code asks for the behaviour, as
+ * in {@code state.has(Behaviour.FAIR_DEADLINES)}, and never compares levels. The constants are not stored anywhere.
+ */
+public enum Behaviour {
+    /** The level is part of the state hash, and is stored in a format that release 0.1 rejects. */
+    STORED_LEVEL(Level.ONE),
+    /** A command and its events carry the reason that the caller gave. */
+    CHANGE_REASONS(Level.ONE),
+    /** The rows of the audit log in PostgreSQL are sealed with the cluster's secret. */
+    SEALED_AUDIT_LOG(Level.ONE),
+    /** Operators can set the cluster's time back. */
+    CLOCK_SET_BACK(Level.ONE),
+    /** Accounts can be changed, blocked, imported and erased, and have groups, cards, codes and branches. */
+    ACCOUNT_MANAGEMENT(Level.ONE),
+    /** An account stores when its tokens and keys were last revoked. */
+    SIGN_OUT_EVERYWHERE(Level.ONE),
+    /** A student ID is taken if another account has it in any spelling. */
+    NORMALIZED_STUDENT_IDS(Level.ONE),
+    /** Seats can be changed and imported, and have labels, features, a capacity and a closure. */
+    SEAT_DETAILS(Level.ONE),
+    /** Branches and areas have details of their own. */
+    PLACE_DETAILS(Level.ONE),
+    /** A typed branch or area name is replaced by its stored spelling. */
+    STORED_PLACE_SPELLING(Level.ONE),
+    /** Staff can set opening hours and the time zone. */
+    OPENING_HOURS(Level.ONE),
+    /** Staff can set booking rules. */
+    BOOKING_RULES(Level.ONE),
+    /** The refusal of a request that comes too early says when it becomes possible. */
+    EARLIEST_TIME_IN_REFUSALS(Level.ONE),
+    /** One command makes several reservations, or none of them. */
+    SEVERAL_RESERVATIONS_AT_ONCE(Level.ONE),
+    /** A user can sit down at a free seat without a reservation. */
+    WALK_INS(Level.ONE),
+    /** A user can take a break, change the end, move to another seat and check out. */
+    STAY_CHANGES(Level.ONE),
+    /** A waitlist entry can ask for a time span with an end. */
+    WAITLIST_TIME_SPANS(Level.ONE),
+    /** Joining the waitlist again with the same request returns the existing entry. */
+    IDEMPOTENT_WAITLIST_JOIN(Level.ONE),
+    /** A released seat is not offered to the user who has just given it up. */
+    NO_OFFER_OF_OWN_SEAT(Level.ONE),
+
+    /** Accounts can be linked to university identities, and unlinked. */
+    UNIVERSITY_IDENTITIES(Level.TWO),
+    /** Accounts can expire, and the records of erased accounts are removed. */
+    ACCOUNT_REMOVAL(Level.TWO),
+    /** Erased accounts and retired seats don't count towards the limits on users and seats. */
+    CAPACITY_COUNTS_ACTIVE_RECORDS(Level.TWO),
+    /** Names can be dropped from history, and dropped reservations are kept as anonymous totals. */
+    ANONYMOUS_TOTALS(Level.TWO),
+    /** Notices are queued and delivered as emails, push messages and webhooks, as each user chooses. */
+    MESSAGES(Level.TWO),
+    /** Screens, gates and codes prove that a user is present. */
+    PRESENCE_PROOFS(Level.TWO),
+    /** A seat can be a group room, and a reservation can have guests and need an approval. */
+    GROUP_ROOMS(Level.TWO),
+    /** Places can be lent for long periods, directly or by an allocation. */
+    LOANS(Level.TWO),
+    /** Past reservations can be imported. */
+    HISTORY_IMPORTS(Level.TWO),
+    /** A seat can have a note for its users. */
+    SEAT_NOTES(Level.TWO),
+    /** The library as a whole has details, like a branch or an area. */
+    LIBRARY_DETAILS(Level.TWO),
+    /** A place can have names in English, German and Chinese. */
+    TRANSLATED_PLACE_NAMES(Level.TWO),
+    /** Booking rules can have text values, dates and an explanation, and store when each value was set. */
+    RULE_TERMS(Level.TWO),
+    /** The booking rules from {@code slots} to before {@code gap_minutes} exist, and start steps can exceed an hour. */
+    EXTENDED_BOOKING_RULES(Level.TWO),
+    /** A limit counts only the reservations and the usage in the place that sets it. */
+    LIMITS_PER_PLACE(Level.TWO),
+    /** The limit on simultaneous seats also applies if it is set at another seat that the user holds. */
+    SEAT_LIMIT_OF_HELD_SEATS(Level.TWO),
+    /** The steps of start times are counted from local midnight instead of midnight in UTC. */
+    LOCAL_START_STEPS(Level.TWO),
+    /** The limit on days in advance applies to the opening day on which a slot ends. */
+    ADVANCE_LIMIT_BY_LAST_OPENING_DAY(Level.TWO),
+    /** A reservation past its check-in deadline is refused unless marked late; a late one is never a no-show. */
+    LATE_RESERVATIONS_REFUSED(Level.TWO),
+    /** A slot that has begun starts when the seat became free, and its length is compared in whole minutes. */
+    STARTED_SLOTS_ADJUSTED(Level.TWO),
+    /** A reservation that results from a move keeps the origin and details of the one that it replaces. */
+    MOVES_CONTINUE_STAYS(Level.TWO),
+    /** A move can change a reservation's time. */
+    MOVES_TO_ANOTHER_TIME(Level.TWO),
+    /** A suspension stores the no-shows that caused it. */
+    SUSPENSION_KEEPS_ITS_NO_SHOWS(Level.TWO),
+    /** A waitlist entry can ask for any seat of an area. */
+    WAITLIST_FOR_AREAS(Level.TWO),
+    /** Waiting users are notified when staff close or disallow what they wait for. */
+    UNSATISFIABLE_WAIT_NOTICES(Level.TWO),
+
+    /** The state hash is computed from the records' fields instead of their texts. */
+    FIELD_BASED_HASH(Level.THREE),
+    /** Staff can have a role other than manager, and an assignment to all branches. */
+    STAFF_ROLES(Level.THREE),
+    /** An actor's branches count only as far as the account's current rights include them. */
+    RIGHTS_FOLLOW_ACCOUNT(Level.THREE),
+    /** Blocking a staff account withholds its rights. */
+    BLOCK_WITHHOLDS_RIGHTS(Level.THREE),
+    /** The branch names in a staff assignment are replaced by their stored spelling. */
+    STORED_SPELLING_IN_ASSIGNMENTS(Level.THREE),
+    /** A card belongs to one account, and an import takes it from its previous holder. */
+    UNIQUE_CARDS(Level.THREE),
+    /** The rules treat an erased account as one that doesn't exist. */
+    ERASED_ACCOUNTS_ARE_UNKNOWN(Level.THREE),
+    /** A single session or a calendar address can be revoked without signing the user out everywhere. */
+    INDIVIDUAL_REVOCATION(Level.THREE),
+    /** Users can stay signed in for several days. */
+    STAY_SIGNED_IN(Level.THREE),
+    /** Signing out behind a sign-in proxy passes through a route of the node. */
+    PROXY_SIGN_OUT_ROUTE(Level.THREE),
+    /** Passwords can be reset by email, except through an address that was set without the password. */
+    PASSWORD_RESETS(Level.THREE),
+    /** The one-time codes of an import depend on the importing user as well as on the import's id. */
+    IMPORT_CODES_PER_IMPORTER(Level.THREE),
+    /** Staff can set terms of use, and users accept them. */
+    TERMS_OF_USE(Level.THREE),
+    /** Exports of personal data are recorded in the audit log. */
+    AUDITED_EXPORTS(Level.THREE),
+    /** Staff can replace the texts of pages and messages. */
+    OWN_TEXTS(Level.THREE),
+    /** A place can have names in languages other than English, German and Chinese. */
+    PLACE_NAMES_IN_ANY_LANGUAGE(Level.THREE),
+    /** The booking rules from {@code gap_minutes} to {@code room_question} exist. */
+    FURTHER_BOOKING_RULES(Level.THREE),
+    /** The part of a fixed slot that lies within opening hours can be reserved. */
+    PARTLY_OPEN_FIXED_SLOTS(Level.THREE),
+    /** A new suspension doesn't replace one that lasts longer. */
+    LONGER_SUSPENSION_STAYS(Level.THREE),
+    /** The reservations of one stay are linked, and limits count them as one. */
+    LINKED_STAYS(Level.THREE),
+    /** A stay has one calendar UID, which includes the installation's id. */
+    CALENDAR_IDS_PER_STAY(Level.THREE),
+    /** Reservations that are made together form a series, which guests and staff can answer as a whole. */
+    RESERVATION_SERIES(Level.THREE),
+    /** Extensions that a user makes after the start count towards a limit. */
+    COUNTED_EXTENSIONS(Level.THREE),
+    /** A user can undo the end of a reservation for a short time. */
+    UNDO(Level.THREE),
+    /** A user can report a problem with a seat. */
+    PROBLEM_REPORTS(Level.THREE),
+    /** A user can request any seat that meets their preferences. */
+    ANY_SEAT_REQUESTS(Level.THREE),
+    /** Seats can be given out by a daily draw. */
+    DAILY_DRAWS(Level.THREE),
+    /**
+     * Outages are detected, and deadlines are postponed after an outage, a closure, or a late approval or confirmation.
+     */
+    FAIR_DEADLINES(Level.THREE),
+    /** A move after the start respects the new seat's check-in deadline, and a move by staff starts a new window. */
+    CHECK_IN_DEADLINE_OF_NEW_SEAT(Level.THREE),
+    /** Checking in succeeds if the reservation was checked in automatically or by another member of the group. */
+    REPEATED_CHECK_IN_ACCEPTED(Level.THREE),
+    /** A user whom a gate has seen enter is checked in when a reservation starts. */
+    CHECK_IN_WHILE_INSIDE(Level.THREE),
+    /** Passages that a gate reports late apply at their own time, also before the check-in that they caused. */
+    DELAYED_GATE_REPORTS(Level.THREE),
+    /** A proof that the user was present withdraws the no-show, and restores the seat if the user's rules allow it. */
+    NO_SHOW_WITHDRAWAL(Level.THREE),
+    /** A device can have a key for a single room. */
+    ROOM_DEVICES(Level.THREE),
+    /** A room reservation can carry the answer to the library's question. */
+    ROOM_QUESTIONS(Level.THREE),
+    /** A confirmed guest can check in on behalf of the host. */
+    GUEST_CHECK_IN(Level.THREE),
+    /** Booking rules apply to guests, and each of their meetings counts as a seat that they hold. */
+    RULES_BIND_GUESTS(Level.THREE),
+    /** A confirmation that a room needs can't be withdrawn too late. */
+    BINDING_GUEST_CONFIRMATIONS(Level.THREE),
+    /** A guest list has one entry for each entered identifier, and each account counts its identifier changes. */
+    GUEST_ENTRY_PER_IDENTIFIER(Level.THREE),
+    /** A seat can have several closures, which are added and removed individually. */
+    MULTIPLE_CLOSURES(Level.THREE),
+    /** A reservation is affected when any open part of it closes, keeps its usable part, and is marked interrupted. */
+    PARTIAL_DISPLACEMENT(Level.THREE),
+    /** When a seat moves to another area, that area's opening hours apply to its reservations and offers. */
+    AREA_CHANGE_APPLIES_HOURS(Level.THREE),
+    /** A seat is offered only to users who can take it, by a new reservation or by a move. */
+    OFFERS_RESPECT_LIMITS(Level.THREE),
+    /** A user's waitlist entries are reviewed when their reservations, offers or rules change. */
+    WAITLIST_REVIEW(Level.THREE),
+    /** Waiting users who are blocked or suspended don't prevent an extension. */
+    EXTENSIONS_IGNORE_BARRED_WAITERS(Level.THREE),
+    /** Notices include the optional kinds, a guest's own answers, and the reservation that was replaced. */
+    EXTENDED_NOTICES(Level.THREE),
+    /** A webhook can have a token, and receive optional kinds of notice and users' own actions. */
+    WEBHOOK_OPTIONS(Level.THREE),
+    /**
+     * Imports can add open reservations and those without an account, store their source, and correct or delete rows.
+     */
+    FULL_RESERVATION_IMPORTS(Level.THREE),
+    /** Loans can be imported. */
+    LOAN_IMPORTS(Level.THREE),
+    /** The holder of a loan is notified when its seat is closed. */
+    LOAN_CLOSURE_NOTICES(Level.THREE),
+    /** Staff can hand over a key that the user still has from an expired loan of the same place. */
+    HANDOVER_OF_KEPT_KEY(Level.THREE),
+    /** A key passes on by itself to its holder's next loan, and reminders to return it wait for opening hours. */
+    SCHEDULED_KEY_HANDLING(Level.THREE),
+    /** An overdue loan can still be extended. */
+    LATE_LOAN_EXTENSIONS(Level.THREE),
+
+    /** Booking rules can be limited to days of the week. */
+    WEEKDAY_RULES(Level.FOUR),
+    /** The booking rule {@code limits_for_desk_staff} exists. */
+    DESK_STAFF_LIMITS(Level.FOUR),
+    /** Where the rules leave no time at which a seat can be reserved, the refusal says to sit down instead. */
+    SITTING_DOWN_ONLY_REFUSAL(Level.FOUR),
+    /** A retry is also recognized by the hash of what the caller sent, even if it results in another command. */
+    RETRIES_BY_INPUT(Level.FOUR),
+    /** Replacements and offers rank seats as a request for any seat does, and give a room only to a party that fits. */
+    ONE_SEAT_CHOOSER(Level.FOUR),
+    /** A reported problem is a state of the seat, which is not given out meanwhile. Each user's reports are limited. */
+    SEAT_REPORTS(Level.FOUR),
+    /** Draws and offers give accessible desks first to those who ask for them, and count their lost draws. */
+    ACCESSIBLE_DESKS_FIRST(Level.FOUR),
+    /** The draw entries of one party share a lot, and win at most one room at a time. */
+    ONE_CHANCE_PER_PARTY(Level.FOUR),
+    /** A blocked account can't confirm an invitation, and its confirmations are withdrawn. */
+    BLOCKED_GUESTS_EXCLUDED(Level.FOUR),
+    /** Closures, outages and changes of the time zone shorten or end draw entries, waitlist entries and offers. */
+    DISPLACED_REQUESTS(Level.FOUR),
+    /** An interrupted stay incurs no penalty, and a lost one returns its draw priority. */
+    INTERRUPTED_STAYS_EXCUSED(Level.FOUR),
+    /** A stay is in use while any member of its party is known to be there. */
+    PARTY_PRESENCE(Level.FOUR),
+    /** A gate entry counts even if it is reported after a later passage. */
+    UNORDERED_PASSAGES(Level.FOUR),
+    /** An early check-in occupies the seat from that moment. */
+    EARLY_CHECK_IN_OCCUPIES(Level.FOUR),
+    /** Only a check-in that was not automatic can lead to a penalty for a late return. */
+    LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
+    /** A host gets no penalty if the last guest confirms too late for a full check-in window. */
+    LATE_CONFIRMATION_EXCUSES_HOST(Level.FOUR),
+    /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
+    CONTINUATION_CHECKS(Level.FOUR),
+    /** A period follows the rules for groups, releases and daily quotas of every opening day that it touches. */
+    RULES_OF_EACH_DAY(Level.FOUR),
+    /** Any session can be ended alone, and an ended session never becomes valid again. */
+    SESSION_REVOCATION(Level.FOUR),
+    /** Keys are recorded, and a credential ends when its account gains rights that its issuer lacked. */
+    CREDENTIAL_ORIGINS(Level.FOUR),
+    /** An account with a local password can have an authenticator app as its second factor. */
+    SECOND_FACTORS(Level.FOUR),
+    /** The audit log shows the library's terms of use and links. */
+    AUDITED_LIBRARY_DETAILS(Level.FOUR),
+    /** A node keeps the result of the daily health checks in its data folder. */
+    HEALTH_FILE(Level.FOUR),
+    /** Areas and seats can have a picture and descriptions. */
+    PICTURES(Level.FOUR),
+    /** The library has a default language, and an account records the language in which its user sees the pages. */
+    FALLBACK_LANGUAGES(Level.FOUR),
+    /** The terms of use can have translations, and an acceptance records which one the user read. */
+    TRANSLATED_TERMS(Level.FOUR),
+    /** The state stores when the content of calendar entries last changed. */
+    CALENDAR_CHANGE_TIMES(Level.FOUR);
+
+    private final Level level;
+
+    Behaviour(Level level) {
+        this.level = level;
+    }
+
+    /** Returns the level that introduces the behaviour. */
+    public Level level() {
+        return level;
+    }
+}

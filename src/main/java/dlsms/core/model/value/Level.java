@@ -1,0 +1,48 @@
+package dlsms.core.model.value;
+
+import java.util.Optional;
+
+/**
+ * A feature level, which lets two releases run in one cluster. A cluster has the highest level that all its members
+ * support. Commands, fields and rules of a level are used only once the cluster has that level.
+ *
+ * <p>A new command, a new field of a command, and a changed rule for an existing command all need a {@link Behaviour}.
+ */
+public enum Level {
+    /** The oldest release, which predates levels. A node that reports no level has this one. */
+    ZERO,
+    /** Introduced levels. Released as commit 882d21a, so new features must require a higher level. */
+    ONE,
+    /** Released as commit b6fc068, so new features must require a higher level. */
+    TWO,
+    /** Released as commit f5eb84e, so new features must require a higher level. */
+    THREE,
+    /** The level under development. New commands, fields and rules must require it. */
+    FOUR;
+
+    /** The level of a cluster that has never been raised. */
+    public static final Level OLDEST = ZERO;
+
+    /** The highest level that this release supports. */
+    public static final Level NEWEST = values()[values().length - 1];
+
+    /** Returns whether a cluster at this level has the behaviour. */
+    public boolean has(Behaviour behaviour) {
+        return supports(behaviour.level());
+    }
+
+    /** Returns whether a cluster at this level accepts a command or value that needs the given level. */
+    public boolean supports(Level needed) {
+        return compareTo(needed) >= 0;
+    }
+
+    /** Returns the number used in the log, on disk and on the wire. */
+    public int number() {
+        return ordinal();
+    }
+
+    /** Returns the level with this number, or empty if this release doesn't support it. */
+    public static Optional<Level> of(int number) {
+        return number >= 0 && number < values().length ? Optional.of(values()[number]) : Optional.empty();
+    }
+}

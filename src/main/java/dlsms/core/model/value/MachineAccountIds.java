@@ -1,0 +1,25 @@
+package dlsms.core.model.value;
+
+import java.util.regex.Pattern;
+
+/** Recognizes the IDs of accounts that belong to programs or screens rather than people. */
+public final class MachineAccountIds {
+
+    /** The prefix of a program's name, which takes the place of a student ID. */
+    public static final String PROGRAM_PREFIX = "api:";
+
+    private static final String NORMALIZED_PROGRAM_PREFIX = TypedText.key(PROGRAM_PREFIX);
+
+    /** The format of the ID that a screen generates for itself. */
+    private static final Pattern SCREEN_PATTERN = Pattern.compile("SCREEN-[0-9A-Z]{10,}");
+
+    private MachineAccountIds() {}
+
+    public static boolean isProgram(String studentId) {
+        return TypedText.key(studentId).startsWith(NORMALIZED_PROGRAM_PREFIX);
+    }
+
+    public static boolean isScreen(String studentId) {
+        return SCREEN_PATTERN.matcher(TypedText.key(studentId)).matches();
+    }
+}

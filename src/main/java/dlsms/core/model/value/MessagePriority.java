@@ -1,0 +1,12 @@
+package dlsms.core.model.value;
+
+/** The order in which queued messages are sent, highest priority first. */
+public enum MessagePriority {
+    /** The recipient has to act within minutes. */
+    URGENT,
+    /** The recipient has to answer within hours or days. */
+    DEADLINE,
+    USUAL,
+    /** A message that goes to thousands of recipients at once and needs no response. */
+    BULK
+}

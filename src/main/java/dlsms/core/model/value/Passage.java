@@ -1,0 +1,25 @@
+package dlsms.core.model.value;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The passage of a library card through a gate.
+ *
+ * @param time the time by the gate's clock
+ * @param number the gate's sequence number, which orders passages with the same time
+ */
+public record Passage(String branch, Instant time, long number, boolean entered) {
+
+    /** How long entering counts as proof of presence. It is limited because not every gate reports exits. */
+    public static final Duration PRESENCE_DURATION_MAX = Duration.ofHours(12);
+
+    public boolean isNewerThan(Passage other) {
+        return time.equals(other.time) ? number > other.number : time.isAfter(other.time);
+    }
+
+    /** Returns whether the user counts as present in that branch at that moment, if this is their latest passage. */
+    public boolean showsPresence(String atBranch, Instant moment) {
+        return entered && branch.equals(atBranch) && moment.isBefore(time.plus(PRESENCE_DURATION_MAX));
+    }
+}

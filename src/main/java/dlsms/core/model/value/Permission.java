@@ -1,0 +1,17 @@
+package dlsms.core.model.value;
+
+/** A right to see or change more than one's own records. Each API method names the permission that it needs. */
+public enum Permission {
+    /** Serves people: sees and changes their reservations, waitlist entries and loans, and finds one person. */
+    DESK,
+    /** Reads reports, which contain no names. */
+    REPORTS,
+    /** Changes seats, rules, opening hours, approvals and allocations, and lists accounts. */
+    MANAGE,
+    /** Changes accounts and roles, and reads the audit log. */
+    ADMINISTER,
+    /** Operates the cluster, which includes its log and backups. */
+    OPERATE,
+    /** Does what only full staff may do, such as obtaining another user's secrets. */
+    FULL
+}

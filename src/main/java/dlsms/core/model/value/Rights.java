@@ -1,0 +1,69 @@
+package dlsms.core.model.value;
+
+import java.util.List;
+
+/**
+ * The permissions that somebody has now, and the branches to which they apply.
+ *
+ * @param branches the names of the branches, unless the permissions apply everywhere
+ */
+public record Rights(List<Permission> permissions, List<String> branches, boolean everywhere) {
+
+    public static final Rights NONE = new Rights(List.of(), List.of(), false);
+
+    private static final Rights ALL = new Rights(List.of(Permission.values()), List.of(), true);
+    private static final Rights OPERATOR_RIGHTS = new Rights(List.of(Permission.OPERATE), List.of(), true);
+
+    public static Rights of(Role role) {
+        return switch (role) {
+            case STUDENT -> NONE;
+            case OPERATOR -> OPERATOR_RIGHTS;
+            case STAFF -> ALL;
+        };
+    }
+
+    /** Returns the rights of an account. An assignment counts only for accounts that have no other role. */
+    public static Rights of(Role role, Assignment assignment) {
+        return role == Role.STUDENT && assignment.isAssigned()
+                ? new Rights(assignment.role().permissions(), assignment.branches(), assignment.everywhere())
+                : of(role);
+    }
+
+    public boolean isNone() {
+        return permissions.isEmpty();
+    }
+
+    /** Returns whether the permission is held in any branch. */
+    public boolean has(Permission permission) {
+        return permissions.contains(permission);
+    }
+
+    public boolean has(Permission permission, String branch) {
+        return has(permission) && appliesTo(branch);
+    }
+
+    public boolean appliesTo(String branch) {
+        return everywhere || branches.contains(branch);
+    }
+
+    /** Returns whether these rights permit everything that the others do. */
+    public boolean includes(Rights others) {
+        return permissions.containsAll(others.permissions)
+                && (everywhere || !others.everywhere && branches.containsAll(others.branches));
+    }
+
+    /** Returns these rights without the permissions for accounts, secrets and the cluster. */
+    public Rights withoutAdministration() {
+        return new Rights(
+                permissions.stream()
+                        .filter(StaffRole.MANAGER.permissions()::contains)
+                        .toList(),
+                branches,
+                everywhere);
+    }
+
+    /** Returns the role under which the log records the commands of somebody with these rights. */
+    public Role role() {
+        return Role.of(has(Permission.FULL), has(Permission.OPERATE));
+    }
+}

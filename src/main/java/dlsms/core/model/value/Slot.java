@@ -1,0 +1,65 @@
+package dlsms.core.model.value;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/**
+ * The half-open time interval [start, end). This class doesn't check that the end is after the start;
+ * {@code LibraryRules} does.
+ */
+public record Slot(Instant start, Instant end) {
+
+    public static final Comparator<Slot> ORDER =
+            Comparator.comparing(Slot::start).thenComparing(Slot::end);
+
+    /** Returns whether the slots overlap. Adjacent slots don't. */
+    public boolean overlaps(Slot other) {
+        return start.isBefore(other.end) && other.start.isBefore(end);
+    }
+
+    /** Returns the parts of this slot that lie outside the other slot: zero, one or two. */
+    public Stream<Slot> without(Slot other) {
+        return overlaps(other)
+                ? Stream.of(new Slot(start, other.start), new Slot(other.end, end))
+                        .filter(part -> part.start.isBefore(part.end))
+                : Stream.of(this);
+    }
+
+    /** Returns the intersection of the two slots, which must overlap. */
+    public Slot intersection(Slot other) {
+        return new Slot(start.isAfter(other.start) ? start : other.start, end.isBefore(other.end) ? end : other.end);
+    }
+
+    /** Returns the part that is not before {@code moment}, which is empty if the slot has ended by then. */
+    public Slot from(Instant moment) {
+        return moment.isAfter(start) ? new Slot(moment.isBefore(end) ? moment : end, end) : this;
+    }
+
+    /** Returns the smallest slot that covers both slots. */
+    public Slot union(Slot other) {
+        return new Slot(start.isBefore(other.start) ? start : other.start, end.isAfter(other.end) ? end : other.end);
+    }
+
+    /** Returns whether the slot contains the moment. The start is inclusive, the end exclusive. */
+    public boolean contains(Instant moment) {
+        return !moment.isBefore(start) && moment.isBefore(end);
+    }
+
+    /** Returns the length, which is negative if the end is before the start. */
+    public Duration length() {
+        return Duration.between(start, end);
+    }
+
+    /** The length in microseconds. */
+    public long lengthMicros() {
+        return Micros.of(end) - Micros.of(start);
+    }
+
+    /** Returns the slot with its start and end truncated to whole minutes. */
+    public Slot truncatedToMinutes() {
+        return new Slot(start.truncatedTo(ChronoUnit.MINUTES), end.truncatedTo(ChronoUnit.MINUTES));
+    }
+}

@@ -1,0 +1,36 @@
+package dlsms.core.model.value;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A job in the library, in ascending order of rights. The constant names are stored on disk. */
+public enum StaffRole {
+    ANALYST(Permission.REPORTS),
+    DESK(Permission.DESK),
+    /** The only role below level 3, where it is called staff of a branch. */
+    MANAGER(Permission.DESK, Permission.REPORTS, Permission.MANAGE),
+    /** Always applies to all branches. */
+    ADMINISTRATOR(Permission.DESK, Permission.REPORTS, Permission.MANAGE, Permission.ADMINISTER);
+
+    private final List<Permission> permissions;
+
+    StaffRole(Permission... permissions) {
+        this.permissions = List.of(permissions);
+    }
+
+    public List<Permission> permissions() {
+        return permissions;
+    }
+
+    /** Returns the role's name in options and in PostgreSQL. */
+    public String field() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the role whose {@link #field} is the given string. */
+    public static Optional<StaffRole> fromField(String field) {
+        return Stream.of(values()).filter(role -> role.field().equals(field)).findFirst();
+    }
+}

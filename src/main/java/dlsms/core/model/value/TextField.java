@@ -1,0 +1,19 @@
+package dlsms.core.model.value;
+
+import java.util.Optional;
+
+/** A text field with a validation rule. The protobuf messages on disk, in the log and in the API use its name. */
+public interface TextField extends VersionedField {
+
+    TextRule rule();
+
+    @Override
+    default String field() {
+        return rule().field();
+    }
+
+    /** Returns an error message if the value is invalid. An empty value is valid. */
+    default Optional<String> problem(String text) {
+        return rule().problem(text);
+    }
+}

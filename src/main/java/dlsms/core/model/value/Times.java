@@ -1,0 +1,88 @@
+package dlsms.core.model.value;
+
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Parses and formats the times in requests and responses. Times are in UTC, with microsecond precision. */
+public final class Times {
+
+    private static final int CHARS_MAX = 40;
+    private static final Instant RANGE_START = Instant.parse("0001-01-01T00:00:00Z");
+    private static final Instant RANGE_END = Instant.parse("+10000-01-01T00:00:00Z");
+
+    private static final String TEMPLATE = "0000-00-00 00:00:00.000000";
+    private static final int LENGTH_WITHOUT_FRACTION = 19;
+
+    /** Interprets a time without an offset as UTC. */
+    public static final Function<LocalDateTime, Instant> IN_UTC = time -> time.toInstant(ZoneOffset.UTC);
+
+    private Times() {}
+
+    /**
+     * Parses ISO 8601: a date, then {@code T} or a space and the time. The seconds, the fraction, the offset or the
+     * whole time may be omitted. 24:00 is the end of the day. No offset means UTC. Digits beyond microseconds are
+     * truncated. Years range from 1 to 9999.
+     *
+     * @return the time, or empty if the text is invalid
+     */
+    public static Optional<Instant> parse(String text) {
+        return parse(text, IN_UTC);
+    }
+
+    /**
+     * Like {@link #parse(String)}, but with a custom interpretation of times that have no offset.
+     *
+     * @param local converts a time without an offset
+     */
+    public static Optional<Instant> parse(String text, Function<LocalDateTime, Instant> local) {
+        if (text.length() > CHARS_MAX) {
+            return Optional.empty();
+        }
+        try {
+            return new TimeScanner(text, local).read().filter(Times::isInRange);
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the error message for a field that {@link #parse} rejected. */
+    public static String errorMessage(String field) {
+        return field + " is not a time: ISO 8601 expected, such as 2025-10-11T14:00:00";
+    }
+
+    /**
+     * Formats a time as {@code 2025-10-11 14:00:00}, plus {@code .123456} if it has a fraction. Years 0 to 9999 only.
+     */
+    public static String format(Instant moment) {
+        LocalDateTime time = LocalDateTime.ofEpochSecond(moment.getEpochSecond(), moment.getNano(), ZoneOffset.UTC);
+        int micros = time.getNano() / 1_000;
+        byte[] buffer = TEMPLATE.getBytes(StandardCharsets.ISO_8859_1);
+        putDigits(buffer, 4, time.getYear());
+        putDigits(buffer, 7, time.getMonthValue());
+        putDigits(buffer, 10, time.getDayOfMonth());
+        putDigits(buffer, 13, time.getHour());
+        putDigits(buffer, 16, time.getMinute());
+        putDigits(buffer, 19, time.getSecond());
+        putDigits(buffer, 26, micros);
+        int length = micros == 0 ? LENGTH_WITHOUT_FRACTION : TEMPLATE.length();
+        return new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
+    }
+
+    private static boolean isInRange(Instant moment) {
+        return !moment.isBefore(RANGE_START) && moment.isBefore(RANGE_END);
+    }
+
+    /** Writes the number's digits right-aligned into the buffer, ending just before the index {@code end}. */
+    private static void putDigits(byte[] buffer, int end, int number) {
+        int at = end;
+        for (int rest = number; rest > 0; rest /= 10) {
+            at -= 1;
+            buffer[at] = (byte) ('0' + rest % 10);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dlsms.core.model.value;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Normalizes typed names, so that names that look alike compare as equal despite full-width letters, combining accents,
+ * trailing spaces or invisible characters.
+ *
+ * <p>Unicode never changes the normalization of an assigned character. So nodes with different JDKs agree, except on
+ * characters that are newer than the oldest JDK.
+ */
+public final class TypedText {
+
+    /** Longer strings cannot be valid names, so they are not normalized. */
+    private static final int CHARS_MAX = 1_000;
+
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
+
+    private TypedText() {}
+
+    /** Returns the normalized text, preserving letter case. */
+    public static String clean(String typed) {
+        if (typed.length() > CHARS_MAX || isVisibleAscii(typed)) {
+            return typed;
+        }
+        String visible = INVISIBLE.matcher(normalize(typed)).replaceAll("");
+        return WHITESPACE.matcher(visible).replaceAll(" ").strip();
+    }
+
+    /** Returns a key for case-insensitive comparison. Names that look alike have equal keys. */
+    public static String key(String name) {
+        String clean = clean(name);
+        if (clean.length() > CHARS_MAX) {
+            return clean;
+        }
+        // Most IDs are already in key form, so the key reuses the same string instance and needs no extra memory.
+        String upper = clean.toUpperCase(Locale.ROOT);
+        return isVisibleAscii(upper) ? upper : normalize(upper);
+    }
+
+    /**
+     * Returns whether the text has only visible ASCII characters. This fast path runs on every authenticated request.
+     */
+    private static boolean isVisibleAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String normalize(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC);
+    }
+
+    /** Returns whether two names are equal after normalization, ignoring case. */
+    public static boolean areEquivalent(String one, String other) {
+        return one.equals(other) || key(one).equals(key(other));
+    }
+}

@@ -1,0 +1,170 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.OneTimeCode;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides which account belongs to a person who has signed in at the university. Universities reuse student IDs, and an
+ * ID may coincide with that of a local account. Therefore an ID alone never opens an account that may belong to
+ * somebody else.
+ */
+final class AccountLinkRules {
+
+    private final Policy policy;
+
+    AccountLinkRules(Policy policy) {
+        this.policy = policy;
+    }
+
+    Decision link(RuleContext context, LibraryCommand.LinkPerson command) {
+        LibraryState state = context.state();
+        Optional<User> linked = state.userByIdentity(command.identity());
+        if (linked.isPresent()) {
+            return toDecision(Cause.USER_CHANGED, linked.get(), applyAttributes(context, linked.get(), command));
+        }
+        Optional<User> known = state.userByStudentId(command.studentId());
+        if (known.isEmpty()) {
+            return createAccount(context, command);
+        }
+        boolean hasCode = hasCode(context, known.get(), command);
+        return check(state, known.get(), command, hasCode).map(Decision::of).orElseGet(() -> {
+            User own = hasCode ? withoutPassword(context, known.get()) : known.get();
+            return toDecision(
+                    Cause.USER_LINKED,
+                    known.get(),
+                    withIdentity(applyAttributes(context, own, command), command.identity()));
+        });
+    }
+
+    private static Optional<Outcome> check(
+            LibraryState state, User user, LibraryCommand.LinkPerson command, boolean hasCode) {
+        if (user.isErased()) {
+            return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
+        }
+        if (user.details().identities().stream()
+                .anyMatch(each -> each.issuer().equals(command.identity().issuer()))) {
+            return Optional.of(Refusal.LINKED_TO_ANOTHER.rejected());
+        }
+        boolean isProven = user.passwordHash().isEmpty()
+                ? hasRightsOf(state, user, command.attributes())
+                : user.passwordHash().equals(command.proof());
+        return hasCode || isProven ? Optional.empty() : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
+    }
+
+    /** Returns whether the reported roles include every right that the account has. */
+    private static boolean hasRightsOf(LibraryState state, User user, UserChange fromUniversity) {
+        Assignment reported =
+                fromUniversity.assignment().orElse(Assignment.NONE).withBranchesRenamed(state.places()::branch);
+        return fromUniversity.role().equals(Optional.of(Role.STAFF))
+                || reported.includes(user.assignment())
+                        && (user.role() == Role.STUDENT || fromUniversity.role().equals(Optional.of(user.role())));
+    }
+
+    private static boolean hasCode(RuleContext context, User user, LibraryCommand.LinkPerson command) {
+        Optional<OneTimeCode> code = user.details().signInCode();
+        return code.filter(each ->
+                        each.hash().equals(command.proof()) && context.now().isBefore(each.expiresAt()))
+                .isPresent();
+    }
+
+    /**
+     * Removes the password and ends all sessions. A person who needs a one-time code doesn't know the password, but
+     * somebody else might.
+     */
+    private static User withoutPassword(RuleContext context, User user) {
+        return user.passwordHash().isEmpty() ? user : CredentialRules.withoutPassword(context, user);
+    }
+
+    /** Links the identity, and removes the one-time code, which is no longer needed. */
+    private static User withIdentity(User user, ExternalIdentity identity) {
+        return user.with(user.details().with(Optional.empty()).with(identity));
+    }
+
+    /** Applies the attributes that the university reports. The name is kept, because the library may have set it. */
+    private static User applyAttributes(RuleContext context, User user, LibraryCommand.LinkPerson command) {
+        LibraryState state = context.state();
+        Optional<String> studentId = Optional.of(TypedText.clean(command.studentId()))
+                .filter(next ->
+                        !TypedText.areEquivalent(next, user.studentId()) && !state.isStudentIdTaken(next, user.id()));
+        UserChange change = command.attributes()
+                .withAssignment(
+                        user.passwordHash().isEmpty() ? command.attributes().assignment() : Optional.empty())
+                .role(command.attributes().role().filter(next -> mayAssignRole(state, user, next)))
+                .studentId(studentId);
+        // The university vouches for the person if it confirms the ID, or gives the role itself.
+        boolean isConfirmed = TypedText.areEquivalent(studentId.orElse(user.studentId()), command.studentId())
+                || change.role().filter(role -> role != Role.STUDENT).isPresent();
+        User after = UserRules.applyChange(
+                context, change, isConfirmed ? withConfirmedIdentity(context, user, command.identity()) : user);
+        // With a code from before, the owner could set a password, and would then keep the role for good.
+        boolean gainsRights = context.has(Behaviour.CREDENTIAL_ORIGINS)
+                && !user.grantedRights().includes(after.grantedRights());
+        return gainsRights ? after.with(after.details().with(Optional.empty())) : after;
+    }
+
+    /** After an administrator has changed the ID, only the identity that confirms the new one stays linked. */
+    private static User withConfirmedIdentity(RuleContext context, User user, ExternalIdentity identity) {
+        List<ExternalIdentity> linked = user.details().identities();
+        User next = user.with(user.security().withRenamedByAdministrator(false));
+        if (!user.security().renamedByAdministrator() || linked.stream().allMatch(identity::equals)) {
+            return next;
+        }
+        User unlinked = context.signedOut(UserChange.NONE.withUnlink().applyTo(next));
+        return linked.contains(identity) ? unlinked.with(unlinked.details().with(identity)) : unlinked;
+    }
+
+    /**
+     * Returns whether the university may set this role. An account with a password gets its role from the library,
+     * because somebody else may know the password. The last administrator keeps the role, so that rights can always be
+     * restored.
+     */
+    private static boolean mayAssignRole(LibraryState state, User user, Role next) {
+        return user.passwordHash().isEmpty() && (next == Role.STAFF || !state.isLastAdministrator(user));
+    }
+
+    private Decision createAccount(RuleContext context, LibraryCommand.LinkPerson command) {
+        LibraryState state = context.state();
+        if (state.isStudentIdTaken(command.studentId(), new UserId(0))) {
+            return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
+        }
+        if (Capacity.users(state) >= policy.usersMax()) {
+            return Decision.of(Refusal.limitReached("usersMax", policy.usersMax()));
+        }
+        var user = new User(
+                new UserId(state.lastIds().user() + 1),
+                TypedText.clean(command.studentId()),
+                command.name(),
+                "",
+                Role.STUDENT,
+                context.now(),
+                AccountDetails.NEW.with(command.identity()));
+        User fromUniversity = UserRules.applyChange(context, command.attributes(), user);
+        return Decision.of(
+                new Outcome.Changed(fromUniversity), LibraryEvent.Changed.added(Cause.USER_REGISTERED, fromUniversity));
+    }
+
+    private static Decision toDecision(Cause cause, User before, User after) {
+        var outcome = new Outcome.Changed(after.withoutSecrets());
+        return after.equals(before)
+                ? Decision.of(outcome)
+                : Decision.of(outcome, LibraryEvent.Changed.updated(cause, before, after));
+    }
+}

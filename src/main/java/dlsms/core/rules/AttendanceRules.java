@@ -1,0 +1,89 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Slot;
+import java.util.List;
+import java.util.Optional;
+
+/** Rules for sitting down without a reservation, taking a break and checking out. */
+final class AttendanceRules {
+
+    private final ReservationRules reservations;
+
+    AttendanceRules(ReservationRules reservations) {
+        this.reservations = reservations;
+    }
+
+    /** Reserves a seat and checks in atomically. */
+    Decision sitDown(RuleContext context, LibraryCommand.SitDown command) {
+        var slot = new Slot(context.now(), command.end());
+        var request = new SeatRequest(BookingPath.SIT_DOWN, command.user(), slot);
+        Decision reserved = reservations.reserve(
+                context, new LibraryCommand.Reserve(command.user(), command.seat(), slot), request);
+        if (!(reserved.outcome() instanceof Outcome.Reserved(Reservation reservation))) {
+            return reserved;
+        }
+        Optional<Proof> proof = ProofRules.strongestProof(context, reservation, command.proof());
+        Reservation checkedIn = reservation
+                .with(reservation
+                        .details()
+                        .withUncounted(context.rules(reservation).isEnabled(BookingRule.SITTING_DOWN_IS_FREE)))
+                .checkedInAt(context.now(), proof);
+        return ProofRules.check(context, reservation, proof)
+                .map(Decision::of)
+                .orElseGet(() -> new Decision(
+                        new Outcome.Reserved(checkedIn),
+                        ReservationRules.creationEvents(
+                                context, Cause.SAT_DOWN, List.of(checkedIn), new PartialDecision())));
+    }
+
+    Decision startBreak(RuleContext context, LibraryCommand.StepAway command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_LEAVE, status -> status != Status.CHECKED_IN);
+        return reservations.change(context, command.reservation(), statusCheck, found -> startBreak(context, found));
+    }
+
+    private static Decision startBreak(RuleContext context, Reservation reservation) {
+        if (reservation.isAway()) {
+            return Decision.of(new Outcome.Changed(reservation)); // a repeated request doesn't prolong the break
+        }
+        if (PartyPresence.staysInUse(context, reservation, reservation.user())) {
+            return new Decision(
+                    new Outcome.Changed(reservation),
+                    PartyPresence.updatePresence(context, reservation, reservation.user(), false).stream()
+                            .toList());
+        }
+        return LocalDayRules.breakLength(context, reservation, context.now())
+                .map(time -> {
+                    Reservation away = PartyPresence.withPresence(context, reservation, reservation.user(), false)
+                            .withGuestLeftLast(false)
+                            .withCheckInDeadline(Optional.of(context.now().plus(time)));
+                    return Decision.of(
+                            new Outcome.Changed(away),
+                            LibraryEvent.Changed.updated(Cause.WENT_AWAY, reservation, away));
+                })
+                .orElseGet(() -> Decision.of(Refusal.NO_BREAKS
+                        .rejected()
+                        .retryableFrom(LocalDayRules.nextMealtimeStart(context, reservation))));
+    }
+
+    /** Checks out, which frees the remaining time. */
+    Decision checkOut(RuleContext context, LibraryCommand.End command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
+        return reservations.change(context, command.reservation(), statusCheck, found -> {
+            Reservation ended = Stays.markRelinquished(context, found, found.endedAt(context.now()));
+            return ReservationRules.withOfferOfFreedTime(
+                    context,
+                    new Outcome.Changed(ended),
+                    LibraryEvent.Changed.updated(Cause.ENDED, found, ended),
+                    found);
+        });
+    }
+}

@@ -1,0 +1,134 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A request for a seat together with the data that its checks share. Every node runs these checks for every
+ * reservation, so the common case uses loops instead of streams.
+ *
+ * @param rules the rules that bind the actor
+ * @param others see {@link SeatRequest#otherReservations}
+ */
+record BookingAttempt(
+        RuleContext context,
+        Seat seat,
+        SeatRequest request,
+        BookingRules rules,
+        Calendar calendar,
+        List<LiveReservation> others) {
+
+    /** More days than a valid slot can touch. */
+    private static final int DAYS_MAX = 4;
+
+    static BookingAttempt of(RuleContext baseContext, Seat seat, SeatRequest request) {
+        RuleContext context = baseContext.forSlot(request.slot());
+        BookingRules rules = context.bindingRules(seat, request.user());
+        return new BookingAttempt(
+                context, seat, request, rules, context.calendar(seat), request.otherReservations(context, rules));
+    }
+
+    /** Returns the user's other reservations that count towards a limit at the seat. */
+    List<LiveReservation> countedTowards(BookingRule limit) {
+        return context.countedTowards(limit, seat, user(), others);
+    }
+
+    /** Returns a copy in which some of the user's other reservations don't count. */
+    BookingAttempt without(Set<ReservationId> ignored) {
+        List<LiveReservation> rest = others.stream()
+                .filter(each -> !ignored.contains(each.toReservation().id()))
+                .toList();
+        return new BookingAttempt(context, seat, request, rules, calendar, rest);
+    }
+
+    /** Returns the request for each opening day that it touches, with that day's rules and its part of the slot. */
+    List<BookingAttempt> days() {
+        if (!context.state().rules().dependsOnDay() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
+            return List.of(this);
+        }
+        List<BookingAttempt> days = new ArrayList<>();
+        LocalDate day = calendar.openingDay(slot().start());
+        for (Instant from = slot().start(); from.isBefore(slot().end()) && days.size() < DAYS_MAX; ) {
+            day = day.plusDays(1);
+            Slot part = slot().intersection(new Slot(from, calendar.startOfOpeningDay(day)));
+            if (part.end().isAfter(from)) {
+                days.add(part.equals(slot()) ? this : of(context, seat, request.withSlot(part)));
+                from = part.end();
+            }
+        }
+        return days.isEmpty() ? List.of(this) : days;
+    }
+
+    /** Returns the first refusal of a check that applies to each of the {@link #days}. */
+    Optional<Outcome.Rejected> checkEachDay(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
+        for (BookingAttempt day : days()) {
+            Optional<Outcome.Rejected> refusal = check.apply(day);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the request as the rules for slots and lengths see it: with the period that the user asked for (see
+     * {@link SeatRequest#requested}), and with the rules of the day on which its stay began.
+     */
+    BookingAttempt asRequested() {
+        if (request.requested().isPresent()) {
+            return of(context, seat, request.withSlot(request.requested().get()));
+        }
+        if (request.startedStay(context).isEmpty() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
+            return this;
+        }
+        RuleContext first = context.forSlot(replaced().staySlot());
+        return new BookingAttempt(first, seat, request, first.bindingRules(seat, user()), calendar, others);
+    }
+
+    /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */
+    boolean isUncounted() {
+        return QuotaExemptions.isExempt(context, seat, request, rules);
+    }
+
+    BookingPath path() {
+        return request.path();
+    }
+
+    /** Returns the reservation that the request changes or replaces. */
+    Reservation replaced() {
+        return request.replaced().orElseThrow();
+    }
+
+    /** Returns the time that the request adds: only the new part for an extension, otherwise the whole slot. */
+    Slot addedSlot() {
+        return path() == BookingPath.EXTEND ? new Slot(replaced().slot().end(), slot().end()) : slot();
+    }
+
+    UserId user() {
+        return request.user();
+    }
+
+    Slot slot() {
+        return request.slot();
+    }
+
+    Instant now() {
+        return context.now();
+    }
+}

@@ -1,0 +1,167 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Postpones deadlines that nobody could meet: during an outage, while the place was closed, or while a room awaited
+ * approval or guests. Below level 3 no deadline is postponed.
+ *
+ * <p>The state stores only when the latest outage ended. A record is updated by the next tick or command that concerns
+ * it, so that no single log entry rewrites thousands of records after an outage.
+ */
+final class DeadlineExtensions {
+
+    private final Policy policy;
+
+    DeadlineExtensions(Policy policy) {
+        this.policy = policy;
+    }
+
+    /** Returns the reservation with its deadlines postponed where necessary. */
+    Reservation extended(RuleContext context, Reservation reservation) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
+            return reservation;
+        }
+        if (reservation.isAway()) {
+            return postponeTo(reservation, breakEnd(context, reservation));
+        }
+        if (reservation.status() != Reservation.Status.CONFIRMED) {
+            return reservation;
+        }
+        Reservation extended = withPartyDeadlines(context, reservation);
+        if (context.now().isBefore(reservation.slot().start())) {
+            return extended;
+        }
+        return postponeTo(
+                postponeTo(extended, windowEnd(context, reservation)),
+                extended.heldForApprovalUntil().orElse(Instant.EPOCH));
+    }
+
+    /** Returns the entry with its offer extended, or empty if an outage didn't shorten the time to answer. */
+    Optional<WaitlistEntry> extended(RuleContext context, WaitlistEntry entry) {
+        Offer offer = entry.offer().orElseThrow();
+        Instant until = earlier(
+                outageGraceEnd(context, entry.notified().orElseThrow()),
+                offer.slot().end());
+        return until.isAfter(context.now())
+                ? Optional.of(entry.with(Optional.of(new Offer(offer.seat(), offer.slot(), until, offer.held()))))
+                : Optional.empty();
+    }
+
+    /** Returns whether the reservation ended before its user had a full check-in window. */
+    boolean wasCutShort(RuleContext context, Reservation reservation) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
+            return false;
+        }
+        Instant deadline = policy.releasedAt(reservation).orElseThrow();
+        boolean isExtended = deadline.isAfter(reservation.usableFrom().plus(checkInWindow(context, reservation)));
+        return later(windowEnd(context, reservation), isExtended ? deadline : Instant.EPOCH)
+                .isAfter(reservation.slot().end());
+    }
+
+    /** Starts a new check-in window for a reservation that staff approve after its start. */
+    Reservation afterApproval(RuleContext context, Reservation reservation) {
+        return hasStarted(context, reservation)
+                ? reservation.withCheckInDeadline(Optional.of(context.now().plus(checkInWindow(context, reservation))))
+                : reservation;
+    }
+
+    /**
+     * Starts a new check-in window when the last guest confirms after the start. The total time to check in at most
+     * doubles, because guests could otherwise hold the room forever by alternately declining and confirming. If that
+     * leaves less than a full window, the host gets no penalty for missing it.
+     */
+    Reservation afterConfirmation(RuleContext context, Reservation reservation) {
+        if (!hasStarted(context, reservation)) {
+            return reservation;
+        }
+        Duration window = checkInWindow(context, reservation);
+        Instant begin = later(
+                reservation.staySlot().start(),
+                ReservationDetails.Origin.of(reservation).created());
+        Instant deadline = earlier(context.now(), begin.plus(window)).plus(window);
+        Instant current = policy.releasedAt(reservation).orElseThrow();
+        Reservation extended =
+                deadline.isAfter(current) ? reservation.withCheckInDeadline(Optional.of(deadline)) : reservation;
+        boolean isLate = context.has(Behaviour.LATE_CONFIRMATION_EXCUSES_HOST)
+                && later(deadline, current).isBefore(context.now().plus(window));
+        return isLate ? extended.with(extended.details().with(extended.party().withConfirmedLate(true))) : extended;
+    }
+
+    private static boolean hasStarted(RuleContext context, Reservation reservation) {
+        return context.has(Behaviour.FAIR_DEADLINES)
+                && context.now().isAfter(reservation.staySlot().start());
+    }
+
+    /** Returns the end of a full check-in window after an outage or a closure, or the epoch if there was neither. */
+    private Instant windowEnd(RuleContext context, Reservation reservation) {
+        Instant from = reservation.usableFrom();
+        Instant until = earlier(
+                policy.releasedAt(reservation).orElseThrow(), reservation.slot().end());
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        Instant closes = calendar.openUntil(from, until);
+        Instant opens = closes.isBefore(until)
+                ? calendar.nextOpening(closes).orElse(reservation.slot().end())
+                : Instant.EPOCH;
+        Instant possible = later(opens, context.state().outageEnd());
+        return possible.isAfter(from) ? possible.plus(checkInWindow(context, reservation)) : Instant.EPOCH;
+    }
+
+    /**
+     * Returns the deadline for returning from a break after an outage. It never allows more time than a new break
+     * would.
+     */
+    private Instant breakEnd(RuleContext context, Reservation away) {
+        Instant outageEnd = context.state().outageEnd();
+        return LocalDayRules.breakLength(context, away, outageEnd).map(outageEnd::plus).stream()
+                .reduce(outageGraceEnd(context, Instant.EPOCH), DeadlineExtensions::earlier);
+    }
+
+    private Reservation withPartyDeadlines(RuleContext context, Reservation reservation) {
+        Instant earliest = outageGraceEnd(context, reservation.created());
+        return reservation.with(reservation.details().with(reservation.party().withDeadlinesFrom(earliest)));
+    }
+
+    /**
+     * Returns the end of the grace period after the latest outage, or the epoch if no outage ended after {@code since}.
+     */
+    private Instant outageGraceEnd(RuleContext context, Instant since) {
+        Instant outageEnd = context.state().outageEnd();
+        return outageEnd.isAfter(since) ? outageEnd.plus(policy.noShowGrace()) : Instant.EPOCH;
+    }
+
+    private Duration checkInWindow(RuleContext context, Reservation reservation) {
+        return context.rules(reservation)
+                .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
+                .map(Duration::ofMinutes)
+                .orElse(policy.noShowGrace());
+    }
+
+    /**
+     * Postpones the check-in deadline or the end of a break to {@code moment}, but not beyond the reservation's end.
+     */
+    private Reservation postponeTo(Reservation reservation, Instant moment) {
+        Instant deadline = earlier(moment, reservation.slot().end());
+        return deadline.isAfter(policy.releasedAt(reservation).orElseThrow())
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
+                : reservation;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}

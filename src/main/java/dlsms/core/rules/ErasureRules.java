@@ -1,0 +1,101 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Erases a user's personal data. The user's number and the past reservations under that number remain. */
+final class ErasureRules {
+
+    private final Policy policy;
+
+    ErasureRules(Policy policy) {
+        this.policy = policy;
+    }
+
+    Decision erase(RuleContext context, LibraryCommand.EraseUser command) {
+        if (context.actor().user().equals(command.user())) {
+            return Decision.of(Refusal.OWN_ACCOUNT.rejected());
+        }
+        Optional<User> user = context.state().user(command.user());
+        List<Reservation> open = context.state().reservationsOf(command.user()).stream()
+                .filter(each -> each.status().isOpen())
+                .toList();
+        if (user.isEmpty()) {
+            return Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected());
+        }
+        if (open.size() > policy.duePerTickMax()) {
+            return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
+        }
+        List<LibraryEvent> events =
+                endReservationsAndWaits(context, open, context.state().waitlistOf(command.user()));
+        // Only clusters from level 2 on have guests, loans and messages.
+        events.addAll(LoanRules.eraseUser(context, command.user()));
+        events.addAll(removeInvitations(context, command.user()));
+        events.addAll(eraseRoomAnswers(context, command.user()));
+        MessageRules.removeMessagesOf(context, command.user()::equals).ifPresent(events::add);
+        LibraryEvent.Changed erased = erasureEvent(user.get(), context.now());
+        events.add(erased);
+        return new Decision(new Outcome.Changed(erased.record()), List.copyOf(events));
+    }
+
+    private static List<LibraryEvent> endReservationsAndWaits(
+            RuleContext context, List<Reservation> open, List<WaitlistEntry> waiting) {
+        var partial = new PartialDecision();
+        List<LibraryEvent> events = new ArrayList<>();
+        waiting.forEach(entry -> {
+            partial.markHandled(entry); // prevents offers to the erased user
+            events.add(LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry));
+        });
+        waiting.forEach(entry -> events.addAll(OfferRules.passOnOffer(context, entry, partial)));
+        for (Reservation reservation : open) {
+            Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
+            events.add(LibraryEvent.Changed.updated(
+                    cause,
+                    reservation,
+                    ReservationChangeRules.vacated(context, reservation).withoutRoomAnswer()));
+            events.addAll(OfferRules.offerFreedSeat(context, reservation, partial));
+        }
+        return events;
+    }
+
+    /** Removes the user from all guest lists. The hosts keep their rooms, even if too few guests remain. */
+    private List<LibraryEvent> removeInvitations(RuleContext context, UserId user) {
+        return context.state().parties().invitationsOf(user).stream()
+                .limit(policy.duePerTickMax())
+                .<LibraryEvent>map(room -> LibraryEvent.Changed.updated(
+                        Cause.PARTY_CHANGED,
+                        room,
+                        room.with(room.details().with(room.party().without(user)))))
+                .toList();
+    }
+
+    /**
+     * Removes the answers from the user's completed reservations that are still in memory. The state machine removes
+     * those in the history when it applies {@link Cause#USER_ERASED}.
+     */
+    static List<LibraryEvent> eraseRoomAnswers(RuleContext context, UserId user) {
+        return context.state().reservationsOf(user).stream()
+                .filter(each -> !each.status().isOpen() && each.hasRoomAnswer())
+                .<LibraryEvent>map(
+                        room -> LibraryEvent.Changed.updated(Cause.PARTY_CHANGED, room, room.withoutRoomAnswer()))
+                .toList();
+    }
+
+    /** Returns the event that erases an account. The event itself contains no personal data. */
+    static LibraryEvent.Changed erasureEvent(User user, Instant now) {
+        User placeholder = User.erasedPlaceholder(user.id(), user.created(), now);
+        return LibraryEvent.Changed.updated(Cause.USER_ERASED, placeholder, placeholder);
+    }
+}

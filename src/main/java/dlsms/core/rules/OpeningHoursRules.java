@@ -1,0 +1,137 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.Hours;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Sets opening hours. {@link LocalDayRules} checks reservations against them. */
+final class OpeningHoursRules {
+
+    /** The maximum number of special days per place. */
+    static final int SPECIAL_DAYS_MAX = 1_000;
+
+    /** The maximum number of reservations that one change shortens, cancels or gives other local times. */
+    static final int AFFECTED_RESERVATIONS_MAX = 10_000;
+
+    private OpeningHoursRules() {}
+
+    static Decision set(RuleContext context, LibraryCommand.SetOpeningHours command) {
+        return context.withResolvedScope(command.scope(), scope -> set(context, command, scope));
+    }
+
+    private static Decision set(RuleContext context, LibraryCommand.SetOpeningHours command, Scope scope) {
+        Calendars calendars = context.state().calendars();
+        Optional<Integer> number = calendars.numberFor(scope);
+        if (number.isEmpty()) {
+            return Decision.of(Refusal.limitReached("openingHoursMax", PlaceRecord.NUMBERS_MAX));
+        }
+        Optional<OpeningHours> before = calendars.get(scope);
+        OpeningHours after = applyChange(
+                before.orElseGet(() -> new OpeningHours(number.get(), scope, Optional.empty(), Hours.NONE)), command);
+        return after.hours().special().size() > SPECIAL_DAYS_MAX
+                ? Decision.of(Refusal.limitReached("specialDaysMax", SPECIAL_DAYS_MAX))
+                : set(context, command, before, after);
+    }
+
+    private static OpeningHours applyChange(OpeningHours before, LibraryCommand.SetOpeningHours command) {
+        var special = new TreeMap<>(before.hours().special());
+        special.putAll(command.special());
+        command.usualAgain().forEach(special::remove);
+        return command.usual()
+                .map(regular -> new OpeningHours(
+                        before.number(), before.scope(), regular.zone(), new Hours(regular.week(), special)))
+                .orElseGet(() -> new OpeningHours(
+                        before.number(),
+                        before.scope(),
+                        before.zone(),
+                        new Hours(before.hours().week(), special)));
+    }
+
+    private static Decision set(
+            RuleContext context,
+            LibraryCommand.SetOpeningHours command,
+            Optional<OpeningHours> before,
+            OpeningHours after) {
+        Displacement affected = findAffected(context, after);
+        if (affected.count() > 0 && !command.cancelReservations()) {
+            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(affected.count()));
+        }
+        if (affected.count() + affected.zoneChangedCount() > AFFECTED_RESERVATIONS_MAX) {
+            return Decision.of(Refusal.limitReached("closingCancelsMax", AFFECTED_RESERVATIONS_MAX));
+        }
+        List<LibraryEvent> events = new ArrayList<>(affected.events());
+        boolean isEmpty = after.zone().isEmpty() && after.hours().isEmpty();
+        Decision set = Decision.ofSettings(Cause.OPENING_HOURS_SET, before, after, isEmpty);
+        events.addAll(set.events());
+        events.addAll(withdrawOffers(context, after));
+        return new Decision(set.outcome(), List.copyOf(events));
+    }
+
+    /** Withdraws the offers for times that are now closed. Their users keep their positions on the waitlist. */
+    private static List<LibraryEvent> withdrawOffers(RuleContext context, OpeningHours after) {
+        Calendars newCalendars = context.state().calendars().with(after);
+        return context.state().seats().stream()
+                .filter(seat -> after.scope().contains(seat)
+                        && !context.state().offersOf(seat.id()).isEmpty())
+                .flatMap(seat -> SeatChangeRules.withdrawOffers(
+                        context,
+                        seat.id(),
+                        (entry, rest) -> SeatChangeRules.isOfferUnusable(newCalendars.at(seat), entry, rest))
+                        .stream())
+                .toList();
+    }
+
+    private static Displacement findAffected(RuleContext context, OpeningHours after) {
+        Calendars newCalendars = context.state().calendars().with(after);
+        var affected = new Displacement(context);
+        context.state().seats().stream()
+                .filter(after.scope()::contains)
+                .forEach(seat -> affected.addHoursChange(seat, newCalendars.at(seat)));
+        return affected;
+    }
+
+    /** Replaces the table of a time zone's offsets in every place that uses the zone. */
+    static Decision renewTimeZone(RuleContext context, LibraryCommand.RenewTimeZone command) {
+        ZoneOffsets renewed = command.zone();
+        return new Decision(
+                new Outcome.Done(),
+                context.state().calendars().all().stream()
+                        .filter(each -> each.zone()
+                                .filter(zone -> zone.zone().equals(renewed.zone()) && !zone.equals(renewed))
+                                .isPresent())
+                        .<LibraryEvent>map(each -> LibraryEvent.Changed.updated(
+                                Cause.TIME_ZONE_RENEWED,
+                                each,
+                                new OpeningHours(each.number(), each.scope(), Optional.of(renewed), each.hours())))
+                        .toList());
+    }
+
+    /** Returns the parts of the slot that lie within opening hours, in order. */
+    static List<Slot> openParts(Calendar hours, Slot slot) {
+        List<Slot> parts = new ArrayList<>();
+        Instant from = slot.start();
+        while (from.isBefore(slot.end())) {
+            Instant until = hours.openUntil(from, slot.end());
+            if (until.isAfter(from)) {
+                parts.add(new Slot(from, until));
+            }
+            from = until.isBefore(slot.end()) ? hours.nextOpening(until).orElse(slot.end()) : slot.end();
+        }
+        return parts;
+    }
+}

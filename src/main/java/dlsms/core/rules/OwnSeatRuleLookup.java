@@ -1,0 +1,116 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.User;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds the booking rules of the places in which a command gives a user a seat, or changes one that they have.
+ *
+ * @param pastReservations finds reservations that have left the state
+ */
+record OwnSeatRuleLookup(
+        LibraryState state, UserId user, Instant now, Function<ReservationId, Optional<Reservation>> pastReservations) {
+
+    /** Returns the user's rules in each area that the command concerns, or none if it is for somebody else. */
+    Stream<BookingRules> rulesOf(LibraryCommand command) {
+        if (command instanceof LibraryCommand.ReservationScoped one) {
+            return rulesFor(one);
+        }
+        if (command instanceof LibraryCommand.Reserve reserve && user.equals(reserve.user())) {
+            return forSeat(reserve.seat(), reserve.slot().start());
+        }
+        if (command instanceof LibraryCommand.ReserveSeveral several && user.equals(several.user())) {
+            return several.items().stream()
+                    .flatMap(each -> forSeat(each.seat(), each.slot().start()));
+        }
+        if (command instanceof LibraryCommand.SitDown sitDown && user.equals(sitDown.user())) {
+            return forSeat(sitDown.seat(), now);
+        }
+        if (command instanceof LibraryCommand.JoinWaitlist join && user.equals(join.user())) {
+            return forWaitlist(join.seat(), new Scope(join.branch(), join.area()), join.desired());
+        }
+        if (command instanceof LibraryCommand.LeaveWaitlist leave) {
+            return state.waitlistEntry(leave.entry()).filter(entry -> user.equals(entry.user())).stream()
+                    .flatMap(entry ->
+                            forWaitlist(entry.seat(), new Scope(entry.branch(), entry.area()), entry.desired()));
+        }
+        return criteriaOf(command).filter(criteria -> user.equals(criteria.user())).stream()
+                .flatMap(this::rulesFor);
+    }
+
+    private Optional<SeatCriteria> criteriaOf(LibraryCommand command) {
+        if (command instanceof LibraryCommand.ReserveAny any) {
+            return Optional.of(any.criteria());
+        }
+        if (command instanceof DrawCommand.EnterDraw enter) {
+            return Optional.of(enter.criteria());
+        }
+        return command instanceof DrawCommand.LeaveDraw leave
+                ? state.draws().entry(leave.entry()).map(DrawEntry::criteria)
+                : Optional.empty();
+    }
+
+    private Stream<BookingRules> rulesFor(SeatCriteria criteria) {
+        return criteria.preferences().stream()
+                .flatMap(each -> SeatPreferences.placeOf(state, each).stream())
+                .flatMap(place -> forPlace(place, criteria.slot().start()));
+    }
+
+    private Stream<BookingRules> forWaitlist(Optional<SeatId> seat, Scope typed, Optional<Instant> desired) {
+        Instant start = desired.orElse(now);
+        return seat.isPresent()
+                ? forSeat(seat.get(), start)
+                : state.places().find(typed).stream().flatMap(place -> forPlace(place, start));
+    }
+
+    private Stream<BookingRules> rulesFor(LibraryCommand.ReservationScoped command) {
+        Optional<Reservation> own = state.reservation(command.reservation())
+                .or(() -> pastReservations.apply(command.reservation()))
+                .filter(found -> isOwn(command, found));
+        if (own.isEmpty()) {
+            return Stream.empty();
+        }
+        Slot slot = own.get().slot();
+        Stream<BookingRules> here = forSeat(own.get().seat(), slot.start());
+        if (command instanceof LibraryCommand.Move move) {
+            Instant start = move.time().orElse(slot).start();
+            return Stream.concat(here, forSeat(move.seat(), start.isAfter(now) ? start : now));
+        }
+        return here;
+    }
+
+    /** Returns whether the user acts as the host, or as a guest who answers for themselves or has confirmed. */
+    private boolean isOwn(LibraryCommand.ReservationScoped command, Reservation reservation) {
+        return user.equals(reservation.user())
+                || reservation.party().isConfirmedBy(user)
+                || command instanceof PartyCommand.AnswerInvitation answer && user.equals(answer.guest());
+    }
+
+    private Stream<BookingRules> forPlace(Scope place, Instant start) {
+        return state.seatIndex()
+                .firstOfEachArea(state.seatIndex().in(place))
+                .flatMap(seat -> forSeat(seat.id(), start));
+    }
+
+    private Stream<BookingRules> forSeat(SeatId seat, Instant start) {
+        String group = User.groupOf(state.user(user));
+        return state.seat(seat).stream()
+                .map(found -> state.rules().at(Scope.of(found).of(group), start));
+    }
+}

@@ -1,0 +1,90 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The changes of the current decision that aren't applied to the state yet. */
+final class PartialDecision {
+
+    private final SortedSet<WaitlistId> handledEntries = new TreeSet<>();
+    private final List<WaitlistEntry> offered = new ArrayList<>();
+    private final List<Reservation> newReservations = new ArrayList<>();
+    private final SortedSet<SeatId> reported = new TreeSet<>();
+    private final SortedMap<UserId, User> users = new TreeMap<>();
+
+    /** Records that the waitlist entry has had its turn, so that its user is not notified again and no seat is held. */
+    void markHandled(WaitlistEntry entry) {
+        handledEntries.add(entry.id());
+    }
+
+    void markNotified(WaitlistEntry entry) {
+        markHandled(entry);
+        entry.offer().ifPresent(any -> offered.add(entry));
+    }
+
+    /** Returns the user's waitlist entries that have an offer. */
+    Stream<WaitlistEntry> offersTo(LibraryState state, UserId user) {
+        return Stream.concat(
+                state.waitlistOf(user).stream().filter(entry -> entry.offer().isPresent() && !isHandled(entry)),
+                offered.stream().filter(entry -> entry.user().equals(user)));
+    }
+
+    boolean isHandled(WaitlistEntry entry) {
+        return handledEntries.contains(entry.id());
+    }
+
+    /** Returns whether the seat is held for a waiting user during any part of the slot. */
+    boolean isHeld(LibraryState state, SeatId seat, Slot slot) {
+        return offered.stream()
+                        .flatMap(entry -> entry.offer().stream())
+                        .anyMatch(offer -> offer.held()
+                                && offer.seat().equals(seat)
+                                && offer.slot().overlaps(slot))
+                || state.heldOffers(seat, slot).anyMatch(entry -> !isHandled(entry));
+    }
+
+    void addReservations(List<Reservation> reservations) {
+        newReservations.addAll(reservations);
+    }
+
+    /** Returns whether the seat has neither a new reservation nor an offer during the slot. */
+    boolean isUnclaimed(LibraryState state, SeatId seat, Slot slot) {
+        return newReservations.stream()
+                        .noneMatch(
+                                each -> each.seat().equals(seat) && each.slot().overlaps(slot))
+                && Stream.concat(offered.stream(), state.offersOf(seat).stream())
+                        .flatMap(entry -> entry.offer().stream())
+                        .noneMatch(offer ->
+                                offer.seat().equals(seat) && offer.slot().overlaps(slot));
+    }
+
+    void reported(SeatId seat) {
+        reported.add(seat);
+    }
+
+    boolean isReported(SeatId seat) {
+        return reported.contains(seat);
+    }
+
+    void putUser(User user) {
+        users.put(user.id(), user);
+    }
+
+    Optional<User> user(LibraryState state, UserId id) {
+        return Optional.ofNullable(users.get(id)).or(() -> state.user(id));
+    }
+}

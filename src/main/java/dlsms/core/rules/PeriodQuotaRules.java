@@ -1,0 +1,278 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.AccountHistory;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PeriodUsage;
+import dlsms.core.model.QuotaCharge;
+import dlsms.core.model.QuotaPeriod;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Enforces weekly, monthly and term quotas. A reservation counts in the period in which it starts. Past reservations
+ * leave the state after a day, so the user's account stores their totals.
+ */
+final class PeriodQuotaRules {
+
+    private PeriodQuotaRules() {}
+
+    /** A week, month or term in the time zone of the requested seat. */
+    private record Period(QuotaPeriod kind, LocalDate first, Slot time) {}
+
+    static boolean hasQuota(BookingRules rules) {
+        return QuotaPeriod.WEEK.isLimitedBy(rules)
+                || QuotaPeriod.MONTH.isLimitedBy(rules)
+                || QuotaPeriod.TERM.isLimitedBy(rules);
+    }
+
+    /** Refuses a request that exceeds a weekly, monthly or term quota. */
+    static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
+        if (!hasQuota(attempt.rules()) || attempt.isUncounted()) {
+            return Optional.empty();
+        }
+        Calendar calendar = attempt.calendar();
+        LocalDate day = calendar.day(attempt.slot().start());
+        Optional<Outcome.Rejected> refusal = Optional.empty();
+        for (QuotaPeriod kind : QuotaPeriod.ALL) {
+            if (refusal.isEmpty() && kind.isLimitedBy(attempt.rules())) {
+                RuleTerms.Days days = kind.containing(day, attempt.rules());
+                var time = new Slot(
+                        calendar.startOfDay(days.first()),
+                        calendar.startOfDay(days.last().plusDays(1)));
+                refusal = check(attempt, new Period(kind, days.first(), time));
+            }
+        }
+        return refusal;
+    }
+
+    private static Optional<Outcome.Rejected> check(BookingAttempt attempt, Period period) {
+        BookingRules rules = attempt.rules();
+        BookingRule minutesMax = period.kind().minutesRule();
+        if (rules.has(minutesMax)
+                && usage(attempt, minutesMax, period)
+                                .plus(amount(QuotaExemptions.countedSlot(attempt)))
+                                .minutes()
+                        > rules.get(minutesMax)) {
+            return Optional.of(minutesRefusal(period.kind())
+                    .rejected(rules.get(minutesMax))
+                    .retryableFrom(period.time().end()));
+        }
+        BookingRule numberMax = period.kind().reservationsRule();
+        return rules.has(numberMax)
+                        && !Stays.isInterrupted(attempt)
+                        && usage(attempt, numberMax, period).reservations() - countedBefore(attempt, period)
+                                >= rules.get(numberMax)
+                ? Optional.of(countRefusal(period.kind())
+                        .rejected(rules.get(numberMax))
+                        .retryableFrom(period.time().end()))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns 1 if the request undoes a check-out that has already counted the stay in this period, and otherwise 0.
+     */
+    private static int countedBefore(BookingAttempt attempt, Period period) {
+        return attempt.request().replaced().stream()
+                        .anyMatch(old -> isCounted(old)
+                                && old.user().equals(attempt.user())
+                                && !old.details().interrupted()
+                                && period.time().contains(old.slot().start()))
+                ? 1
+                : 0;
+    }
+
+    private static boolean isCounted(Reservation reservation) {
+        return reservation.status() == Status.COMPLETED
+                && !reservation.details().uncounted();
+    }
+
+    private static Refusal minutesRefusal(QuotaPeriod kind) {
+        return switch (kind) {
+            case WEEK -> Refusal.WEEK_TOO_LONG;
+            case MONTH -> Refusal.MONTH_TOO_LONG;
+            case TERM -> Refusal.TERM_TOO_LONG;
+        };
+    }
+
+    private static Refusal countRefusal(QuotaPeriod kind) {
+        return switch (kind) {
+            case WEEK -> Refusal.WEEK_HAS_ENOUGH;
+            case MONTH -> Refusal.MONTH_HAS_ENOUGH;
+            case TERM -> Refusal.TERM_HAS_ENOUGH;
+        };
+    }
+
+    /** Returns the user's usage in the period that counts towards a limit at the seat. */
+    private static PeriodUsage.Amount usage(BookingAttempt attempt, BookingRule limit, Period period) {
+        Optional<User> user = attempt.context().state().user(attempt.user());
+        Optional<PeriodUsage> use = user.isEmpty()
+                ? Optional.empty()
+                : user.get().details().history().use(period.kind(), period.first());
+        PeriodUsage.Amount stored = use.isEmpty()
+                ? PeriodUsage.Amount.NONE
+                : storedUsage(attempt.context(), limit, attempt.seat(), attempt.user(), use.get());
+        long from = Micros.of(period.time().start());
+        long until = Micros.of(period.time().end());
+        int minutes = 0;
+        int count = 0;
+        for (LiveReservation each : attempt.countedTowards(limit)) {
+            if (each.start() >= from && each.start() < until && each.status().isOpen() && !each.isUncounted()) {
+                minutes += minutes(each.end() - each.countedStart());
+                count += each.isInterrupted() ? 0 : 1;
+            }
+        }
+        List<QuotaCharge> charges = QuotaChargeRules.countedTowards(attempt, limit);
+        if (!charges.isEmpty()) {
+            List<QuotaCharge> inPeriod = charges.stream()
+                    .filter(each -> period.time().contains(each.slot().start()))
+                    .toList();
+            minutes += inPeriod.stream()
+                    .mapToInt(each -> minutes(each.slot().lengthMicros()))
+                    .sum();
+            count += QuotaChargeRules.countStays(attempt, inPeriod.stream());
+        }
+        return stored.plus(new PeriodUsage.Amount(minutes, count));
+    }
+
+    private static PeriodUsage.Amount storedUsage(
+            RuleContext context, BookingRule limit, Seat seat, UserId user, PeriodUsage use) {
+        Optional<Scope> place = context.sourceScope(limit, Scope.of(seat), user);
+        return use.areas().entrySet().stream()
+                .filter(area -> context.sourceScope(limit, area.getKey(), user).equals(place))
+                .map(Map.Entry::getValue)
+                .reduce(use.unattributed(), PeriodUsage.Amount::plus);
+    }
+
+    private static PeriodUsage.Amount amount(Slot slot) {
+        return new PeriodUsage.Amount(minutes(slot.lengthMicros()), 1);
+    }
+
+    private static int minutes(long micros) {
+        return (int) (micros / Micros.ofMinutes(1));
+    }
+
+    /** Returns the decision with additional events that add its completed reservations to their users' totals. */
+    static Decision withUsageCounted(RuleContext context, Decision decision) {
+        SortedMap<UserId, User> users = new TreeMap<>(); // the users whom the decision changes
+        SortedMap<UserId, List<PeriodUsage>> usages = new TreeMap<>();
+        for (LibraryEvent event : decision.events()) {
+            if (event instanceof LibraryEvent.Changed changed) {
+                if (changed.cause() == Cause.USER_ERASED) {
+                    return decision; // an erased account stores no usage
+                }
+                if (changed.record() instanceof User user) {
+                    users.put(user.id(), user);
+                }
+                completedReservation(changed)
+                        .ifPresent(completed -> usagesOf(
+                                        context.forSlot(completed.slot()), completed, changed, decision)
+                                .forEach(use -> usages.computeIfAbsent(completed.user(), user -> new ArrayList<>())
+                                        .add(use)));
+            }
+        }
+        if (usages.isEmpty()) {
+            return decision;
+        }
+        List<LibraryEvent> events = new ArrayList<>(decision.events());
+        usages.forEach((id, added) -> Optional.ofNullable(users.get(id))
+                .or(() -> context.state().user(id))
+                .ifPresent(user ->
+                        events.add(LibraryEvent.Changed.updated(Cause.USE_COUNTED, user, withUsages(user, added)))));
+        return new Decision(decision.outcome(), List.copyOf(events));
+    }
+
+    private static User withUsages(User user, List<PeriodUsage> usages) {
+        AccountHistory history = user.details().history();
+        for (PeriodUsage use : usages) {
+            history = history.with(use);
+        }
+        return user.with(user.details().with(history));
+    }
+
+    private static Optional<Reservation> completedReservation(LibraryEvent.Changed changed) {
+        return changed.before().isPresent()
+                        && changed.before().get() instanceof Reservation before
+                        && (before.status().isOpen() || changed.cause() == Cause.UNDONE)
+                        && changed.record() instanceof Reservation after
+                        && isCounted(after)
+                ? Optional.of(after)
+                : Optional.empty();
+    }
+
+    /** Returns whether the reservation and its continuation count as one under the limit. */
+    private static boolean isContinued(
+            RuleContext context, BookingRule limit, Reservation previous, Decision decision) {
+        return !context.has(Behaviour.LIMITS_PER_PLACE)
+                || decision.events().stream()
+                        .flatMap(event -> event.changed().stream())
+                        .filter(changed -> changed.before().isEmpty() && changed.record() instanceof Reservation)
+                        .map(changed -> (Reservation) changed.record())
+                        .anyMatch(next -> next.user().equals(previous.user())
+                                && next.slot().start().equals(previous.slot().end())
+                                && context.isSameLimit(limit, previous.user(), previous.seat(), next.seat()));
+    }
+
+    /** Returns the usage that a completed reservation adds to each period that has a quota. */
+    private static Stream<PeriodUsage> usagesOf(
+            RuleContext context, Reservation completed, LibraryEvent.Changed changed, Decision decision) {
+        Cause cause = changed.cause();
+        boolean wasInterrupted =
+                ((Reservation) changed.before().orElseThrow()).details().interrupted();
+        BookingRules rules = context.rules(completed);
+        return QuotaPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).flatMap(kind -> {
+            Seat seat = context.seatOf(completed);
+            LocalDate first = kind.containing(
+                            context.calendar(seat).day(completed.slot().start()), rules)
+                    .first();
+            if (cause == Cause.UNDONE) {
+                return wasInterrupted ? Stream.empty() : undoCorrection(context, completed, kind, first).stream();
+            }
+            PeriodUsage.Amount amount = amount(completed.countedSlot());
+            boolean continues =
+                    cause == Cause.MOVED && isContinued(context, kind.reservationsRule(), completed, decision);
+            PeriodUsage.Amount counted = continues || completed.details().interrupted() ? amount.minutesOnly() : amount;
+            return Stream.of(
+                    context.has(Behaviour.LIMITS_PER_PLACE)
+                            ? PeriodUsage.inArea(Scope.of(seat), kind, first, counted)
+                            : PeriodUsage.unattributed(first, counted));
+        });
+    }
+
+    /**
+     * Returns the correction that subtracts a resumed stay from the number of reservations, because the stay is counted
+     * again when it ends. The minutes already used still count.
+     */
+    private static Optional<PeriodUsage> undoCorrection(
+            RuleContext context, Reservation completed, QuotaPeriod kind, LocalDate first) {
+        Scope area = Scope.of(context.seatOf(completed));
+        return context.state()
+                .user(completed.user())
+                .flatMap(user -> user.details().history().use(kind, first))
+                .filter(use ->
+                        use.areas().getOrDefault(area, PeriodUsage.Amount.NONE).reservations() > 0)
+                .map(any -> PeriodUsage.inArea(area, kind, first, new PeriodUsage.Amount(0, -1)));
+    }
+}

@@ -1,0 +1,180 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.AccountHistory;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.QuotaCharge;
+import dlsms.core.model.QuotaPeriod;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Records missed reservations and meetings attended as a guest as {@link QuotaCharge}s, and lists the charges that
+ * count towards a quota.
+ */
+final class QuotaChargeRules {
+
+    private final RuleContext context;
+    private final PartialDecision partial = new PartialDecision();
+    private final List<LibraryEvent> events = new ArrayList<>();
+
+    private QuotaChargeRules(RuleContext context) {
+        this.context = context;
+    }
+
+    private static boolean isEnabled(RuleContext context) {
+        return context.state().rules().isSet(BookingRule.NO_SHOWS_USE_QUOTA)
+                || context.state().rules().isSet(BookingRule.LIMITS_FOR_GUESTS);
+    }
+
+    /** Returns the user's charges that count towards a limit at the seat, including meetings that are not over. */
+    static List<QuotaCharge> countedTowards(BookingAttempt attempt, BookingRule limit) {
+        RuleContext context = attempt.context();
+        if (!isEnabled(context)) {
+            return List.of();
+        }
+        Stream<QuotaCharge> stored = context.state().user(attempt.user()).stream()
+                .flatMap(user -> user.details().history().charges().stream())
+                .filter(each -> !isRefundedBy(attempt, each));
+        Stream<QuotaCharge> meetings = GuestChecks.meetings(attempt)
+                .filter(room -> attempt.path().countsOtherReservations()
+                        && !attempt.request().isSameStay(room))
+                .filter(room -> rulesFor(context, attempt.user(), room).isEnabled(BookingRule.LIMITS_FOR_GUESTS))
+                .map(room -> newCharge(room, room.slot(), true, room.slot().end()));
+        return Stream.concat(stored, meetings)
+                .filter(each -> context.isSameLimit(
+                        limit, attempt.user(), each.seat(), attempt.seat().id()))
+                .toList();
+    }
+
+    private static boolean isRefundedBy(BookingAttempt attempt, QuotaCharge charge) {
+        return !charge.asGuest()
+                && (attempt.path() == BookingPath.RESTORE
+                        ? charge.seat().equals(attempt.seat().id())
+                                && charge.slot().end().equals(attempt.slot().end())
+                        : belongsToSameStay(attempt, charge));
+    }
+
+    private static boolean belongsToSameStay(BookingAttempt attempt, QuotaCharge charge) {
+        return attempt.request().replaced().map(Reservation::stayId).equals(Optional.of(charge.stay()));
+    }
+
+    /** Counts the distinct stays among the charges, except interrupted ones and the one that the request continues. */
+    static int countStays(BookingAttempt attempt, Stream<QuotaCharge> charges) {
+        List<QuotaCharge> all = charges.toList();
+        boolean excusesAllParts = attempt.context().has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
+        return (int) all.stream()
+                .filter(each -> !each.interrupted() && !belongsToSameStay(attempt, each))
+                .map(QuotaCharge::stay)
+                .distinct()
+                .filter(stay -> !excusesAllParts
+                        || all.stream()
+                                .noneMatch(each ->
+                                        each.interrupted() && each.stay().equals(stay)))
+                .count();
+    }
+
+    /** Returns the decision with additional events that add or refund the resulting charges. */
+    static Decision withCharges(RuleContext context, Decision decision) {
+        if (!isEnabled(context)) {
+            return decision;
+        }
+        List<LibraryEvent.Changed> changes = decision.events().stream()
+                .flatMap(event -> event.changed().stream())
+                .toList();
+        if (changes.stream().anyMatch(changed -> changed.cause() == Cause.USER_ERASED)) {
+            return decision;
+        }
+        var rules = new QuotaChargeRules(context);
+        changes.stream()
+                .map(LibraryEvent.Changed::record)
+                .filter(User.class::isInstance)
+                .forEach(user -> rules.partial.putUser((User) user));
+        for (LibraryEvent.Changed changed : changes) {
+            if (changed.before().orElse(null) instanceof Reservation before) {
+                rules.record(changed.cause(), before, (Reservation) changed.record());
+            }
+        }
+        return new Decision(decision.outcome(), rules.events).precededBy(decision.events());
+    }
+
+    private void record(Cause cause, Reservation before, Reservation after) {
+        if (cause == Cause.UNDONE || cause == Cause.NO_SHOW_WITHDRAWN) {
+            updateCharges(
+                    after.user(),
+                    charges -> charges.stream()
+                            .filter(each -> each.asGuest() || !each.stay().equals(after.stayId()))
+                            .toList());
+        } else if (before.status().isOpen() && after.status() == Reservation.Status.COMPLETED) {
+            after.party()
+                    .confirmedGuests()
+                    .forEach(guest -> add(guest, after, after.slot(), BookingRule.LIMITS_FOR_GUESTS));
+        } else if (cause == Cause.NO_SHOW && NoShowRules.isUsersFault(context, before, cause)) {
+            add(after.user(), after, after.slot(), BookingRule.NO_SHOWS_USE_QUOTA);
+        } else if (after.details().stay().resumableUntil().isPresent()
+                && NoShowRules.isCancelledLate(context, before)) {
+            add(
+                    after.user(),
+                    after,
+                    new Slot(
+                            before.slot().start(),
+                            context.notAfterNow(before.slot().end())),
+                    BookingRule.NO_SHOWS_USE_QUOTA);
+        }
+    }
+
+    private void add(UserId user, Reservation ended, Slot slot, BookingRule rule) {
+        BookingRules rules = rulesFor(context, user, ended);
+        if (rules.isEnabled(rule) && (LocalDayRules.hasDailyQuota(rules) || PeriodQuotaRules.hasQuota(rules))) {
+            QuotaCharge added = newCharge(
+                    ended,
+                    slot,
+                    rule == BookingRule.LIMITS_FOR_GUESTS,
+                    slot.end().plus(QuotaPeriod.retentionFor(rules)));
+            updateCharges(user, charges -> {
+                List<QuotaCharge> all = Stream.concat(
+                                charges.stream()
+                                        .filter(each -> each.countsUntil().isAfter(context.now())),
+                                Stream.of(added))
+                        .toList();
+                return all.subList(Math.max(0, all.size() - QuotaCharge.PER_USER_MAX), all.size());
+            });
+        }
+    }
+
+    private void updateCharges(UserId id, UnaryOperator<List<QuotaCharge>> change) {
+        partial.user(context.state(), id).filter(user -> !user.isErased()).ifPresent(before -> {
+            AccountHistory history = before.details().history();
+            User after = before.with(before.details().with(history.withCharges(change.apply(history.charges()))));
+            if (!after.equals(before)) {
+                partial.putUser(after);
+                events.add(LibraryEvent.Changed.updated(Cause.USE_COUNTED, before, after));
+            }
+        });
+    }
+
+    private static QuotaCharge newCharge(Reservation reservation, Slot slot, boolean asGuest, Instant countsUntil) {
+        return new QuotaCharge(
+                reservation.stayId(),
+                reservation.seat(),
+                slot,
+                asGuest,
+                reservation.details().interrupted(),
+                countsUntil);
+    }
+
+    private static BookingRules rulesFor(RuleContext context, UserId user, Reservation reservation) {
+        return context.forSlot(reservation.slot()).rules(context.seatOf(reservation), user);
+    }
+}

@@ -1,0 +1,126 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Decides which time the daily, weekly, monthly and term quotas ignore. Imported reservations are exempt, and so is
+ * sitting down with {@code sitting_down_is_free}. From level 4 on an exemption covers only its own seat and time, and
+ * follows a move or an extension only if the user could sit down there for free.
+ */
+final class QuotaExemptions {
+
+    private QuotaExemptions() {}
+
+    /** Returns whether quotas ignore the whole request. */
+    static boolean isExempt(RuleContext context, Seat seat, SeatRequest request, BookingRules rules) {
+        if (request.path() == BookingPath.SIT_DOWN) {
+            return rules.isEnabled(BookingRule.SITTING_DOWN_IS_FREE);
+        }
+        if (request.replaced().isEmpty() || !request.replaced().get().details().uncounted()) {
+            return false;
+        }
+        if (!context.has(Behaviour.CONTINUATION_CHECKS)) {
+            return rules.isEnabled(BookingRule.SITTING_DOWN_IS_FREE);
+        }
+        return request.path() == BookingPath.UNDO
+                || request.path() == BookingPath.RESTORE
+                || request.path() != BookingPath.GUEST
+                        && isFreeWalkInAllowed(context, seat, request.replaced().get(), request.slot());
+    }
+
+    private static boolean isFreeWalkInAllowed(RuleContext context, Seat seat, Reservation old, Slot slot) {
+        var walkIn = new SeatRequest(BookingPath.SIT_DOWN, old.user(), context.remainder(slot));
+        BookingAttempt attempt = BookingAttempt.of(context, seat, walkIn);
+        return old.status() == Reservation.Status.CHECKED_IN
+                && attempt.days().stream()
+                        .allMatch(day -> day.rules().isEnabled(BookingRule.SITTING_DOWN_IS_FREE)
+                                && !day.rules().isEnabled(BookingRule.RESERVATION_NEEDED))
+                && PartyRules.check(attempt.context(), seat, walkIn, PartyRequest.ALONE)
+                        .isEmpty();
+    }
+
+    /** Returns the part of a request that counts towards quotas, unless it is {@linkplain #isExempt covered}. */
+    static Slot countedSlot(BookingAttempt attempt) {
+        boolean staysAtSeat = attempt.path() == BookingPath.EXTEND
+                || attempt.path() == BookingPath.UNDO
+                || attempt.path() == BookingPath.RESTORE
+                        && attempt.request().replaced().isPresent();
+        return staysAtSeat && attempt.context().has(Behaviour.CONTINUATION_CHECKS)
+                ? exemptUntil(attempt.replaced()).map(attempt.slot()::from).orElse(attempt.slot())
+                : attempt.slot();
+    }
+
+    private static Optional<Instant> exemptUntil(Reservation old) {
+        return old.details().uncounted()
+                ? Optional.of(old.slot().end())
+                : old.details().countedFrom();
+    }
+
+    /**
+     * Checks a quota. An undo passes it if the reservation alone exceeds it, so that staff must have allowed that, and
+     * its user has reserved nothing since giving it back.
+     */
+    static Optional<Outcome.Rejected> checkQuota(
+            BookingAttempt attempt, Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
+        Optional<Outcome.Rejected> refusal = check.apply(attempt);
+        if (refusal.isEmpty()
+                || attempt.path() != BookingPath.UNDO
+                || !attempt.context().has(Behaviour.CONTINUATION_CHECKS)) {
+            return refusal;
+        }
+        Instant relinquishedAt =
+                attempt.replaced().details().stay().relinquishedAt().orElseThrow();
+        List<Reservation> others = attempt.others().stream()
+                .map(LiveReservation::toReservation)
+                .filter(each -> !attempt.request().isSameStay(each))
+                .toList();
+        boolean isGranted = others.stream().allMatch(each -> each.created().isBefore(relinquishedAt))
+                && check.apply(attempt.without(new TreeSet<>(
+                                others.stream().map(Reservation::id).toList())))
+                        .isPresent();
+        return isGranted ? Optional.empty() : refusal;
+    }
+
+    /** Returns the details of a reservation after its extension to {@code slot}. */
+    static ReservationDetails afterExtension(RuleContext context, Reservation old, Slot slot) {
+        boolean isKept = !old.details().uncounted()
+                || !context.has(Behaviour.CONTINUATION_CHECKS)
+                || context.actor().isStaff()
+                || isFreeWalkInAllowed(context, context.seatOf(old), old, slot);
+        return isKept ? old.details() : old.details().withUncounted(false).withCountedFrom(exemptUntil(old));
+    }
+
+    /** Returns the reservation that continues {@code from} after a move, with the exemption that it keeps. */
+    static Reservation afterMove(RuleContext context, Reservation from, Reservation target) {
+        ReservationDetails old = from.details();
+        if (!context.has(Behaviour.CONTINUATION_CHECKS)) {
+            return target.with(target.details()
+                    .withUncounted(
+                            old.uncounted() && context.rules(target).isEnabled(BookingRule.SITTING_DOWN_IS_FREE)));
+        }
+        if (context.actor().isStaff()
+                || old.problem()
+                        .filter(problem -> problem.time().equals(context.now()))
+                        .isPresent()) {
+            return target; // the user didn't choose to move
+        }
+        return target.with(target.details()
+                .withUncounted(
+                        old.uncounted() && isFreeWalkInAllowed(context, context.seatOf(target), from, target.slot()))
+                .withCountedFrom(Optional.empty()));
+    }
+}

@@ -1,0 +1,233 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Rules for changing the end, the seat or the time of an open reservation. */
+final class ReservationChangeRules {
+
+    private final Policy policy;
+    private final ReservationRules reservations;
+
+    ReservationChangeRules(Policy policy, ReservationRules reservations) {
+        this.policy = policy;
+        this.reservations = reservations;
+    }
+
+    /** Extends or shortens a reservation. A refused extension leaves the reservation unchanged. */
+    Decision changeEnd(RuleContext context, LibraryCommand.ChangeEnd command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_EXTEND, status -> !status.isOpen());
+        return reservations.change(context, command.reservation(), statusCheck, found -> {
+            Instant end = found.slot().end();
+            if (command.end().equals(end)) {
+                return Decision.of(new Outcome.Changed(found));
+            }
+            return command.end().isAfter(end)
+                    ? extend(context, found, command.end())
+                    : shorten(context, found, command.end());
+        });
+    }
+
+    private Decision extend(RuleContext context, Reservation reservation, Instant end) {
+        var request = SeatRequest.replacing(
+                BookingPath.EXTEND, reservation, reservation.withEnd(end).slot());
+        return Eligibility.checkAll(context, context.seatOf(reservation), request)
+                .map(Decision::of)
+                .orElseGet(() -> {
+                    Reservation extended = ExtensionRules.extended(context, reservation, end);
+                    List<LibraryEvent> events = new ArrayList<>();
+                    events.add(LibraryEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
+                    events.addAll(OfferRules.endAcceptedOffers(context, List.of(extended), new PartialDecision()));
+                    return new Decision(new Outcome.Changed(extended), List.copyOf(events));
+                });
+    }
+
+    /** Shortens a reservation. The minimum length applies only before check-in, because users can leave at any time. */
+    private static Decision shorten(RuleContext context, Reservation reservation, Instant end) {
+        if (!end.isAfter(reservation.slot().start())) {
+            return Decision.of(Refusal.END_NOT_AFTER_START.rejected());
+        }
+        if (!end.isAfter(context.now())) {
+            return Decision.of(Refusal.ALREADY_OVER.rejected());
+        }
+        Reservation shorter = reservation.withEnd(end);
+        Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
+                ? DeadlineRules.checkCancelDeadline(context, reservation)
+                        .or(() -> SlotRules.check(
+                                context.state(),
+                                context.bindingRules(reservation),
+                                context.calendar(context.seatOf(reservation)),
+                                shorter.slot(),
+                                context.now()))
+                        .or(() -> BookingRuleChecks.checkMinLength(
+                                context.bindingRules(reservation), context.truncatedIfStarted(shorter.slot())))
+                : Optional.empty();
+        if (tooShort.isPresent()) {
+            return Decision.of(tooShort.get());
+        }
+        return ReservationRules.withOfferOfFreedTime(
+                context,
+                new Outcome.Changed(shorter),
+                LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shorter),
+                reservation.withSlot(new Slot(end, reservation.slot().end())));
+    }
+
+    /** Frees the old seat and reserves the new one for the remaining time. Limits ignore the old reservation. */
+    Decision move(RuleContext context, LibraryCommand.Move command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
+        return reservations.change(context, command.reservation(), statusCheck, found -> {
+            if (command.time().filter(time -> !time.equals(found.slot())).isPresent()) {
+                return reschedule(context, found, command.seat(), command.time().get());
+            }
+            return found.seat().equals(command.seat())
+                    ? Decision.of(new Outcome.Changed(found))
+                    : move(context, found, command);
+        });
+    }
+
+    /** Moves a reservation to an offered seat, and returns the same outcome as a new reservation of that seat would. */
+    Decision takeOffer(RuleContext context, LibraryCommand.Move command, PartyRequest requestedParty) {
+        Reservation own = context.state().reservation(command.reservation()).orElseThrow();
+        Decision moved = move(context.forSlot(own.slot()), command);
+        if (!(moved.outcome() instanceof Outcome.Changed(Reservation target))) {
+            return moved;
+        }
+        Reservation answered =
+                target.id().equals(own.id()) ? target : PartyRules.withRoomAnswer(context, target, requestedParty);
+        List<LibraryEvent> events = new ArrayList<>(moved.events());
+        Collections.replaceAll(
+                events,
+                LibraryEvent.Changed.added(Cause.MOVED, target),
+                LibraryEvent.Changed.added(Cause.MOVED, answered));
+        return new Decision(new Outcome.Reserved(answered), List.copyOf(events));
+    }
+
+    /** Reschedules a reservation atomically, if the user could cancel it and reserve the new time. */
+    private Decision reschedule(RuleContext context, Reservation from, SeatId to, Slot time) {
+        if (from.status() != Status.CONFIRMED || !from.slot().start().isAfter(context.now())) {
+            return Decision.of(Refusal.ALREADY_BEGUN.rejected());
+        }
+        Slot slot = time.end().isAfter(context.now()) ? context.remainder(time) : time;
+        var request = SeatRequest.replacing(BookingPath.RESCHEDULE, from, slot);
+        Reservation made = ReservationRules.newReservation(context, to, request);
+        return DeadlineRules.checkCancelDeadline(context, from)
+                .or(() -> ReservationRules.check(context, to, request))
+                .map(Decision::of)
+                .orElseGet(() -> completeMove(
+                        context, from, PartyRules.afterMove(context, atNewSeat(context, from, made), true)));
+    }
+
+    private Decision move(RuleContext context, Reservation from, LibraryCommand.Move command) {
+        SeatId to = command.seat();
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainder(from.slot()));
+        Optional<Outcome.Rejected> refusal = ReservationRules.check(context, to, request)
+                .or(() -> tooLateToMove(context, from, to))
+                .or(() -> NoShowRules.checkMove(context, from, to));
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
+        }
+        Reservation target = PartyRules.afterMove(
+                context, atNewSeat(context, from, ReservationRules.newReservation(context, to, request)), false);
+        if (from.status() != Status.CHECKED_IN) {
+            return completeMove(context, from, target);
+        }
+        if (!context.actor().isStaff() && target.party().deadline().isPresent()) {
+            return Decision.of(Refusal.RESERVATION_NEEDED.rejected());
+        }
+        return ProofRules.checkMove(context, from, target, command.proof())
+                .map(Decision::of)
+                .orElseGet(() ->
+                        completeMove(context, from, ProofRules.afterMove(context, from, target, command.proof())));
+    }
+
+    /** Keeps users from avoiding the cancellation deadline by moving to a place that has none. */
+    private static Optional<Outcome.Rejected> tooLateToMove(RuleContext context, Reservation from, SeatId to) {
+        Optional<Outcome.Rejected> tooLate = DeadlineRules.checkCancelDeadline(context, from);
+        return tooLate.isPresent()
+                        && !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)
+                ? tooLate
+                : Optional.empty();
+    }
+
+    private Decision completeMove(RuleContext context, Reservation from, Reservation target) {
+        return completeMove(context, from, target, new PartialDecision());
+    }
+
+    Decision completeMove(RuleContext context, Reservation from, Reservation target, PartialDecision partial) {
+        List<LibraryEvent> events = new ArrayList<>();
+        events.add(
+                LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacated(context, from))));
+        events.addAll(ReservationRules.creationEvents(context, Cause.MOVED, List.of(target), partial));
+        Stream<Slot> freed =
+                from.seat().equals(target.seat()) ? from.slot().without(target.slot()) : Stream.of(from.slot());
+        freed.forEach(part -> events.addAll(OfferRules.offerFreedSeat(context, from.withSlot(part), partial)));
+        return new Decision(new Outcome.Changed(target), List.copyOf(events));
+    }
+
+    /**
+     * Returns the reservation after its user has left the seat: ended now if it was checked in, otherwise cancelled.
+     */
+    static Reservation vacated(RuleContext context, Reservation from) {
+        return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
+    }
+
+    /** Returns the reservation at the new seat. It is checked in if the old one was. */
+    Reservation atNewSeat(RuleContext context, Reservation from, Reservation made) {
+        Reservation target = from.status() == Status.CHECKED_IN
+                ? made.checkedInAt(context.now())
+                : made.withCheckInDeadline(checkInDeadline(context, from, made));
+        if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
+            return target;
+        }
+        Reservation next = Stays.movedAfterReport(
+                context, from, QuotaExemptions.afterMove(context, from, Stays.asContinuation(context, from, target)));
+        boolean isStillAway = from.isAway()
+                && context.has(Behaviour.PARTY_PRESENCE)
+                && !context.actor().user().equals(from.user());
+        return isStillAway ? carryOverBreak(from, next) : next;
+    }
+
+    /** Carries a break, or a report that the seat is empty, over to the new seat. */
+    private static Reservation carryOverBreak(Reservation from, Reservation target) {
+        ReservationDetails details =
+                from.details().emptyReport().map(target.details()::with).orElse(target.details());
+        return target.withCheckInDeadline(from.checkInDeadline()).with(details);
+    }
+
+    /**
+     * Returns the check-in deadline after a move. Users get no more time to check in than they had, and no more than
+     * the new seat allows. A user who is moved by staff gets a new check-in window.
+     */
+    private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation made) {
+        if (from.slot().start().isAfter(context.now())) {
+            return made.checkInDeadline();
+        }
+        if (!context.has(Behaviour.CHECK_IN_DEADLINE_OF_NEW_SEAT)) {
+            return policy.releasedAt(from);
+        }
+        return context.actor().isStaff()
+                ? made.checkInDeadline()
+                : Stream.of(from, made)
+                        .flatMap(each -> policy.releasedAt(each).stream())
+                        .min(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,228 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Changes seats. {@link Displacement} decides what happens to their reservations. */
+final class SeatChangeRules {
+
+    /** The maximum number of current and future closures of one seat. */
+    static final int CLOSURES_MAX = 50;
+
+    private final Policy policy;
+    private final ReservationChangeRules changes;
+
+    SeatChangeRules(Policy policy, ReservationChangeRules changes) {
+        this.policy = policy;
+        this.changes = changes;
+    }
+
+    Decision changeSeat(RuleContext context, LibraryCommand.ChangeSeat command) {
+        Optional<Seat> found = context.state().seat(command.seat());
+        if (found.isEmpty()) {
+            return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        Seat before = found.get();
+        return change(
+                context,
+                before,
+                applyChange(context, before, command.change().withResolvedArea(context::area)),
+                command.whenReserved());
+    }
+
+    Decision change(RuleContext context, Seat before, Seat after, LibraryCommand.WhenReserved reserved) {
+        boolean isReinstated =
+                !Capacity.isCounted(context.state(), before) && Capacity.isCounted(context.state(), after);
+        if (isReinstated && !Capacity.hasRoomForSeat(context.state(), policy)) {
+            return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
+        }
+        Optional<Outcome.Rejected> refusal = check(context, before, after);
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
+        }
+        Displacement affected = new Displacement(context).addSeatChange(before, after);
+        if (affected.count() > 0 && reserved == LibraryCommand.WhenReserved.REFUSE) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
+        }
+        if (affected.count() > policy.duePerTickMax()) {
+            return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
+        }
+        List<LibraryEvent> events = new ArrayList<>(
+                reserved == LibraryCommand.WhenReserved.MOVE
+                        ? affected.events((from, made) -> relocate(context, from, made))
+                        : affected.events());
+        events.add(LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after));
+        events.addAll(notifyLoanHolders(context, before, after));
+        events.addAll(withdrawOffers(context, after));
+        events.addAll(offerIfReopened(context, before, after));
+        return new Decision(new Outcome.Changed(after), List.copyOf(events));
+    }
+
+    static Seat applyChange(RuleContext context, Seat before, SeatChange change) {
+        return context.has(Behaviour.MULTIPLE_CLOSURES)
+                ? change.applyTo(before, context.now())
+                : change.applyTo(before);
+    }
+
+    /** Returns a refusal if the change of the seat is not allowed. The seat's reservations are not considered. */
+    static Optional<Outcome.Rejected> check(RuleContext context, Seat before, Seat after) {
+        return after.details().closings().size() > CLOSURES_MAX
+                ? Optional.of(Refusal.limitReached("seatClosuresMax", CLOSURES_MAX))
+                : checkNotLent(context, before, after);
+    }
+
+    /**
+     * Refuses to close a lent seat indefinitely. Staff must mark its loan place as out of order, which notifies the
+     * holder.
+     */
+    private static Optional<Outcome.Rejected> checkNotLent(RuleContext context, Seat before, Seat after) {
+        boolean closes = after.maintenance() && !before.maintenance();
+        return closes
+                ? before.lentPeriodIn(new Slot(context.now(), Instant.MAX)).map(Refusal.SEAT_LENT::rejected)
+                : Optional.empty();
+    }
+
+    /**
+     * Returns an event for each loan that overlaps a new closure, so that its holder is notified. The loan is
+     * unchanged. These events must directly follow the seat's own event.
+     */
+    static List<LibraryEvent> notifyLoanHolders(RuleContext context, Seat before, Seat after) {
+        LoanBook book = context.state().loans();
+        return after
+                .closureAddedSince(before)
+                .filter(closure -> context.has(Behaviour.LOAN_CLOSURE_NOTICES)
+                        && closure.end().isAfter(context.now()))
+                .map(context::remainder)
+                .filter(closure -> after.lentPeriodIn(closure).isPresent())
+                .stream()
+                .flatMap(closure -> book.places().stream()
+                        .filter(place -> place.seat().equals(Optional.of(after.id())))
+                        .flatMap(place -> book.loansAt(place.number()))
+                        .filter(loan -> loan.owner().isPresent()
+                                && loan.heldPeriod().filter(closure::overlaps).isPresent()))
+                .<LibraryEvent>map(loan -> LibraryEvent.Changed.updated(Cause.LENT_SEAT_CLOSED, loan, loan))
+                .toList();
+    }
+
+    /** Offers the seat to the waitlist if the change has reopened it. */
+    private static List<LibraryEvent> offerIfReopened(RuleContext context, Seat before, Seat after) {
+        Instant now = context.now();
+        var moment = new Slot(now, now.plus(1, ChronoUnit.MICROS));
+        return before.isClosed(moment) && !after.isClosed(moment) ? offerFreeTime(context, after, now) : List.of();
+    }
+
+    /** Offers a free seat to the waitlist, from a moment until its next reservation or closure. */
+    static List<LibraryEvent> offerFreeTime(RuleContext context, Seat seat, Instant from) {
+        Stream<Slot> next = Stream.concat(
+                context.state().schedule(seat.id()).stream()
+                        .flatMap(schedule -> schedule.endingAfter(from, 1).stream())
+                        .map(Reservation::slot),
+                seat.details()
+                        .unavailablePeriods()
+                        .filter(closed -> closed.start().isAfter(from)));
+        Instant end = next.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        Instant longest = from.plus(context.state().policy().reservationMax());
+        return OfferRules.offerReopenedSeat(context, seat, new Slot(from, end.isBefore(longest) ? end : longest));
+    }
+
+    /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */
+    static List<LibraryEvent> withdrawOffers(RuleContext context, Seat changed) {
+        boolean hasOtherHours = context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
+                && context.state()
+                        .seat(changed.id())
+                        .filter(old -> context.calendar(old) != context.calendar(changed))
+                        .isPresent();
+        return withdrawOffers(
+                context,
+                changed.id(),
+                (entry, remainder) -> hasOtherHours && isOfferUnusable(context.calendar(changed), entry, remainder)
+                        || (entry.span().isPresent()
+                                ? changed.isClosed(remainder)
+                                : changed.isClosedThroughout(remainder)));
+    }
+
+    /** Returns whether the opening hours prevent the user from taking the remaining time of an offer. */
+    static boolean isOfferUnusable(Calendar hours, WaitlistEntry entry, Slot remainder) {
+        return hours.openUntil(remainder.start(), remainder.end())
+                .isBefore(
+                        entry.span().isPresent()
+                                ? remainder.end()
+                                : remainder.start().plusNanos(1));
+    }
+
+    /**
+     * Withdraws offers of a seat.
+     *
+     * @param isUnusable whether the remaining time of an entry's offer is no longer available
+     */
+    static List<LibraryEvent> withdrawOffers(
+            RuleContext context, SeatId seat, BiPredicate<WaitlistEntry, Slot> isUnusable) {
+        return context.state().offersOf(seat).stream()
+                .filter(entry -> {
+                    Slot offered = entry.offer().orElseThrow().slot();
+                    return offered.end().isAfter(context.now()) && isUnusable.test(entry, context.remainder(offered));
+                })
+                .<LibraryEvent>map(entry -> LibraryEvent.Changed.updated(
+                        Cause.OFFER_OVER, entry, OfferRules.requeue(context.state(), entry)))
+                .toList();
+    }
+
+    /** Returns the replacements below level 4: the area's other seats with the same features, nearest number first. */
+    static List<Seat> equivalentSeats(LibraryState state, Seat closed) {
+        return state.seats().stream()
+                .filter(seat -> seat.branch().equals(closed.branch())
+                        && seat.area().equals(closed.area())
+                        && !seat.id().equals(closed.id())
+                        && seat.canReplace(closed))
+                .sorted(Comparator.comparingInt(seat -> Math.abs(seat.number() - closed.number())))
+                .toList();
+    }
+
+    private Optional<Reservation> relocate(RuleContext context, Reservation from, List<Reservation> made) {
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainder(from.slot()))
+                .withUncommitted(made);
+        Predicate<Seat> isFree = seat -> isFree(context.state(), seat, request);
+        Optional<Seat> other = context.has(Behaviour.ONE_SEAT_CHOOSER)
+                ? SeatChooser.replacement(context, from, isFree)
+                : equivalentSeats(context.state(), context.seatOf(from)).stream()
+                        .filter(isFree)
+                        .findFirst();
+        return other.map(seat ->
+                        changes.atNewSeat(context, from, ReservationRules.newReservation(context, seat.id(), request)))
+                // A user who is away comes back to the new seat.
+                .map(target -> from.isAway() ? target.withCheckInDeadline(from.checkInDeadline()) : target);
+    }
+
+    private static boolean isFree(LibraryState state, Seat seat, SeatRequest request) {
+        return !seat.isClosed(request.slot())
+                && state.overlapping(seat.id(), request.slot()).isEmpty()
+                && state.heldOffers(seat.id(), request.slot()).findAny().isEmpty()
+                && request.uncommitted().stream()
+                        .noneMatch(each ->
+                                each.seat().equals(seat.id()) && each.slot().overlaps(request.slot()));
+    }
+}

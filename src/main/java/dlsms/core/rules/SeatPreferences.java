@@ -1,0 +1,129 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.value.SeatId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Validates the preferences of a wish, and finds the seats that match them. */
+final class SeatPreferences {
+
+    private static final SeatRequirements ANY_DESK = new SeatRequirements(List.of(), 1, false);
+
+    private SeatPreferences() {}
+
+    /** Refuses an invalid wish, or passes it to {@code decide} with its places in their stored spelling. */
+    static Decision resolve(RuleContext context, SeatCriteria typed, Function<SeatCriteria, Decision> decide) {
+        if (!context.actor().mayActFor(typed.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        if (!context.hasAccount(typed.user())) {
+            return Decision.of(Refusal.USER_UNKNOWN.rejected());
+        }
+        if (typed.preferences().size() > SeatCriteria.PREFERENCES_MAX) {
+            return Decision.of(Refusal.limitReached("preferencesMax", SeatCriteria.PREFERENCES_MAX));
+        }
+        List<SeatPreference> known = new ArrayList<>();
+        for (SeatPreference each : typed.preferences()) {
+            Optional<Scope> place = placeOf(context.state(), each);
+            if (place.isEmpty()) {
+                return Decision.of(
+                        (each.seat().isPresent() ? Refusal.SEAT_UNKNOWN : Refusal.BRANCH_UNKNOWN).rejected());
+            }
+            if (context.state().seatIndex().in(place.get()).isEmpty()) {
+                return Decision.of(Refusal.AREA_UNKNOWN.rejected());
+            }
+            known.add(each.withPlace(place.get()));
+            if (!place.get().branch().equals(known.getFirst().place().branch())) {
+                return Decision.of(Refusal.PREFERENCES_IN_TWO_BRANCHES.rejected());
+            }
+        }
+        return known.isEmpty()
+                ? Decision.of(Refusal.SEAT_OR_BRANCH_NEEDED.rejected())
+                : decide.apply(typed.with(known));
+    }
+
+    /** Returns the preference's place in its stored spelling, or empty if the seat or the branch doesn't exist. */
+    static Optional<Scope> placeOf(LibraryState state, SeatPreference typed) {
+        return typed.seat().isPresent()
+                ? state.seat(typed.seat().get()).map(Scope::of)
+                : state.places()
+                        .find(typed.place())
+                        .filter(place -> !place.branch().isEmpty());
+    }
+
+    /** Returns what a seat must offer. A single person gets a group room only by asking for one. */
+    static SeatRequirements requirements(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
+        boolean rooms = preference.seat().isPresent()
+                || criteria.party().people() > 1
+                || preference.features().contains(SeatFeature.GROUP_ROOM.field())
+                || state.seatIndex().in(preference.place(), ANY_DESK).isEmpty();
+        return new SeatRequirements(preference.features(), criteria.party().people(), rooms);
+    }
+
+    /** Returns the seats that match a preference, whether they are free or not. */
+    static BitSet matchingSeats(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
+        if (preference.seat().isPresent()) {
+            SeatId id = preference.seat().get();
+            return state.seat(id).orElseThrow().details().retired() ? new BitSet() : SeatIndex.singleton(id);
+        }
+        return state.seatIndex().in(preference.place(), requirements(state, criteria, preference));
+    }
+
+    /** Lazily returns one matching seat of each area, which stands for the area's hours and rules. */
+    static Stream<Seat> oneSeatPerArea(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
+        return state.seatIndex().firstOfEachArea(matchingSeats(state, criteria, preference));
+    }
+
+    /**
+     * Returns whether a loss in the draw was beyond the user's control: the wish accepted every desk of the branch, or
+     * every room that is large enough, and the draw gave such a seat to somebody else.
+     */
+    static boolean wasUnavoidableLoss(LibraryState state, SeatCriteria criteria, Instant release) {
+        var anyRoom = new SeatRequirements(
+                List.of(SeatFeature.GROUP_ROOM.field()), criteria.party().people(), true);
+        return wasUnavoidableLoss(state, criteria, release, List.of(ANY_DESK, anyRoom));
+    }
+
+    /** Returns whether the wish accepted every accessible desk of the branch, and somebody else won one of them. */
+    static boolean wasUnavoidableAccessibleLoss(LibraryState state, SeatCriteria criteria, Instant release) {
+        return wasUnavoidableLoss(
+                state,
+                criteria,
+                release,
+                List.of(new SeatRequirements(List.of(SeatFeature.ACCESSIBLE.field()), 1, false)));
+    }
+
+    private static boolean wasUnavoidableLoss(
+            LibraryState state, SeatCriteria criteria, Instant release, List<SeatRequirements> kinds) {
+        var branch = new Scope(criteria.preferences().getFirst().place().branch(), "");
+        var accepted = new BitSet();
+        criteria.preferences().forEach(each -> accepted.or(matchingSeats(state, criteria, each)));
+        for (SeatRequirements kind : kinds) {
+            BitSet all = state.seatIndex().in(branch, kind);
+            var declined = (BitSet) all.clone();
+            declined.andNot(accepted);
+            if (declined.isEmpty()
+                    && all.stream()
+                            .anyMatch(seat -> state.overlapping(new SeatId(seat), criteria.slot())
+                                    .filter(won -> !won.created().isBefore(release))
+                                    .isPresent())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

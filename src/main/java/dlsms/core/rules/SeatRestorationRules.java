@@ -1,0 +1,112 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.Stay;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives a released seat back to a user who turns out to have arrived in time. The seat must be neither reserved nor
+ * offered to another user.
+ */
+final class SeatRestorationRules {
+
+    private SeatRestorationRules() {}
+
+    /**
+     * Restores a seat that was released although its user had returned, or else marks the stay as interrupted.
+     *
+     * @param alreadyRestored the reservations that the same command restores; this method adds to the list
+     */
+    static Optional<LibraryEvent> afterBreak(
+            RuleContext context, Arrival arrival, Reservation completed, List<Reservation> alreadyRestored) {
+        Stay stay = completed.details().stay();
+        boolean isReportedSince = completed
+                .details()
+                .emptyReport()
+                .filter(report -> report.isOpen() && report.time().isAfter(arrival.time()))
+                .isPresent();
+        if (stay.releasedUntil().filter(context.now()::isBefore).isEmpty()
+                || isReportedSince
+                || !UndoRules.canContinue(context, completed)) {
+            return Optional.empty();
+        }
+        var request = SeatRequest.replacing(
+                BookingPath.RESTORE,
+                completed,
+                new Slot(context.now(), stay.releasedUntil().get()));
+        Optional<Reservation> replacement =
+                tryRestore(context, arrival, completed, request.withUncommitted(alreadyRestored));
+        replacement.ifPresent(alreadyRestored::add);
+        Reservation after = replacement.isPresent()
+                ? Stays.markContinued(context, completed)
+                : completed.with(completed
+                        .details()
+                        .with(stay.withReleasedUntil(Optional.empty()))
+                        .withInterrupted(true));
+        return Optional.of(LibraryEvent.Changed.updated(Cause.UNDONE, completed, after));
+    }
+
+    /**
+     * Returns the reservation that restores a released seat, if that is possible.
+     *
+     * @param made the reservations that the same command has already restored
+     */
+    static Optional<Reservation> afterNoShow(
+            RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
+        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), context.remainder(missed.slot()))
+                .with(missed.party().toRequest())
+                .withUncommitted(made);
+        return tryRestore(context, arrival, missed, request);
+    }
+
+    private static Optional<Reservation> tryRestore(
+            RuleContext context, Arrival arrival, Reservation missed, SeatRequest request) {
+        Slot remainder = request.slot();
+        // Below level 3, restoring a seat ignores the user's booking limits.
+        RuleContext checkContext = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
+                ? context.asUser(missed.user())
+                : new RuleContext(context.state(), Actor.SYSTEM, context.now());
+        boolean isPossible = !context.state()
+                        .accounts()
+                        .getOrPlaceholder(missed.user())
+                        .details()
+                        .isBlocked()
+                && context.state().offersOf(missed.seat()).stream()
+                        .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(remainder))
+                && !hasReplacement(context, arrival, missed, remainder)
+                && Eligibility.checkAll(checkContext, context.seatOf(missed), request)
+                        .isEmpty();
+        if (!isPossible) {
+            return Optional.empty();
+        }
+        Reservation replacement = Stays.asContinuation(
+                        context, missed, ReservationRules.newReservation(context, missed.seat(), request))
+                .checkedInAt(context.now(), Optional.of(arrival.proof()));
+        // It is the same seat, so the user's report of a problem still excuses leaving it.
+        Optional<SeatProblem> problem = missed.details().problem();
+        if (problem.isPresent() && context.has(Behaviour.SEAT_REPORTS)) {
+            replacement = replacement.with(replacement.details().with(problem.get()));
+        }
+        return Optional.of(arrival.markPresent(context, replacement));
+    }
+
+    /** Returns whether the seat was already restored, or the user has since reserved another seat for that time. */
+    private static boolean hasReplacement(RuleContext context, Arrival arrival, Reservation missed, Slot remainder) {
+        ReservationDetails.Origin origin = ReservationDetails.Origin.of(missed);
+        return arrival.reservations().stream()
+                        .anyMatch(each -> each.number() > missed.number()
+                                && ReservationDetails.Origin.of(each).equals(origin))
+                || context.state().reservationsOf(missed.user()).stream()
+                        .anyMatch(each -> each.status().isOpen()
+                                && each.slot().overlaps(remainder)
+                                && each.created().isAfter(arrival.time()));
+    }
+}

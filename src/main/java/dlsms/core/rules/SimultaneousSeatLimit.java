@@ -1,0 +1,88 @@
+package dlsms.core.rules;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Limits the number of seats that a user holds at the same time, across all places. The strictest limit among these
+ * seats applies, regardless of the order in which they are reserved.
+ */
+final class SimultaneousSeatLimit {
+
+    private SimultaneousSeatLimit() {}
+
+    /**
+     * A seat that the user holds.
+     *
+     * @param max the limit that applies while the user holds this seat
+     */
+    private record HeldSeat(Slot slot, int max) {}
+
+    /** Refuses a further seat in the slot if it would exceed a limit. */
+    static Optional<Outcome.Rejected> check(BookingAttempt attempt, Slot slot) {
+        long from = Micros.of(slot.start());
+        long until = Micros.of(slot.end());
+        List<HeldSeat> held = new ArrayList<>();
+        for (LiveReservation each : attempt.others()) {
+            if (each.overlaps(from, until) && each.status().isOpen() && each.end() > Micros.of(attempt.now())) {
+                Reservation concurrent = each.toReservation();
+                held.add(new HeldSeat(concurrent.slot(), max(attempt.context().rules(concurrent))));
+            }
+        }
+        if (attempt.context().has(Behaviour.RULES_BIND_GUESTS)
+                && attempt.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
+            held.addAll(meetings(attempt, slot));
+        }
+        if (held.isEmpty()) {
+            return Optional.empty();
+        }
+        int max = max(attempt.rules());
+        // The number of seats held can rise only when a reservation starts.
+        return Stream.concat(
+                        Stream.of(slot.start()),
+                        held.stream().map(each -> each.slot().start()))
+                .filter(moment -> !moment.isBefore(slot.start()))
+                .distinct()
+                .sorted()
+                .flatMap(moment -> check(held, moment, max).stream())
+                .findFirst();
+    }
+
+    /** Returns the other meetings in the slot that the user has confirmed as a guest. */
+    private static List<HeldSeat> meetings(BookingAttempt attempt, Slot slot) {
+        RuleContext context = attempt.context();
+        return GuestChecks.meetings(attempt)
+                .filter(room -> room.slot().overlaps(slot)
+                        && room.slot().end().isAfter(attempt.now())
+                        && !attempt.request().isSameStay(room))
+                .map(room -> new HeldSeat(
+                        room.slot(), max(context.forSlot(room.slot()).rules(context.seatOf(room), attempt.user()))))
+                .toList();
+    }
+
+    private static Optional<Outcome.Rejected> check(List<HeldSeat> held, Instant moment, int max) {
+        List<HeldSeat> concurrent =
+                held.stream().filter(each -> each.slot().contains(moment)).toList();
+        int strictestMax = concurrent.stream().mapToInt(HeldSeat::max).reduce(max, Math::min);
+        return concurrent.size() < strictestMax
+                ? Optional.empty()
+                : Optional.of(
+                        Refusal.HAS_SEAT_THEN.rejected(concurrent.getFirst().slot(), strictestMax));
+    }
+
+    private static int max(BookingRules rules) {
+        return rules.limit(BookingRule.SEATS_AT_A_TIME_MAX);
+    }
+}

@@ -1,9 +1,0 @@
-package dlsms.core.seat;
-
-/** A record in the replicated state. Each is stored, projected and compared as a whole. */
-public sealed interface StateRecord
-        permits User, Seat, Reservation, WaitlistEntry, PlaceRecord, LoanRecord, DailyDrawRecord, OwnTexts {
-
-    /** Returns the record's number. The state machine numbers each kind of record separately, from 1. */
-    int number();
-}

@@ -1,8 +1,0 @@
-package dlsms.core.seat.value;
-
-/** A field of a record. The record's protobuf messages have a field of the same name. */
-public interface NamedField {
-
-    /** Returns the name used in protobuf messages, database tables and spreadsheets. */
-    String field();
-}

@@ -1,0 +1,184 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.ExpiredPersonalData;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds personal data older than {@code keep_names_days}, and creates the commands that delete it. Caches the earliest
+ * end time per block of reservation numbers, so that only new or due blocks are read. Imported or far-future
+ * reservations don't delay the deletion of other reservations. If a command fails, the caller must start a new search.
+ * Confined to one thread.
+ */
+public final class ExpiredDataSearch {
+
+    private static final int IDS_PER_BLOCK = 256;
+    /** The approximate number of reservations that are collected and sorted by end before they are deleted. */
+    private static final int SORT_BATCH_MAX = 50_000;
+
+    private final HistoryReader history;
+    private final int perEntryMax;
+    /** For each block of reservation numbers, a lower bound on the remaining reservations' end times. */
+    private final SortedMap<Integer, Instant> earliestEnds = new TreeMap<>();
+
+    private int searchedUpTo;
+
+    public ExpiredDataSearch(LibraryMachine machine) {
+        this.history = machine.history();
+        this.perEntryMax = machine.policy().droppedPerEntryMax();
+    }
+
+    /**
+     * A snapshot of the state that a search needs.
+     *
+     * @param cutoff data from before this time has expired
+     * @param lastReservationNumber the newest reservation's number
+     */
+    public record SearchInput(
+            Instant now,
+            Instant cutoff,
+            Timetable live,
+            int lastReservationNumber,
+            List<WaitlistId> waitlist,
+            List<UserId> users) {
+
+        /** Takes the snapshot, or returns empty if names are kept forever. Must run on the main loop's thread. */
+        public static Optional<SearchInput> of(LibraryState state, Instant now) {
+            return ExpiredPersonalData.of(state, now)
+                    .map(expired -> new SearchInput(
+                            now,
+                            expired.cutoff(),
+                            state.timetable(),
+                            state.lastIds().reservation(),
+                            state.waitlist().all().stream()
+                                    .filter(expired::isExpired)
+                                    .map(WaitlistEntry::id)
+                                    .toList(),
+                            state.users().stream()
+                                    .filter(user ->
+                                            expired.withoutExpiredData(user).isPresent())
+                                    .map(User::id)
+                                    .toList()));
+        }
+    }
+
+    /**
+     * Passes the deletion commands to {@code apply}, which must block until each command is applied.
+     *
+     * @param waits the expired waiting times that are not in the totals yet, earliest first
+     */
+    public void run(
+            SearchInput input, List<NameRetentionCommand.Wait> waits, Consumer<NameRetentionCommand.DropNames> apply) {
+        // The log and the outbox must not be trimmed until the waiting times are in the totals.
+        Instant kept = Instant.EPOCH;
+        dropReservations(
+                input,
+                ids -> apply.accept(new NameRetentionCommand.DropNames(kept, ids, List.of(), List.of(), List.of())));
+        batches(input.waitlist())
+                .forEach(ids ->
+                        apply.accept(new NameRetentionCommand.DropNames(kept, List.of(), ids, List.of(), List.of())));
+        batches(input.users())
+                .forEach(ids ->
+                        apply.accept(new NameRetentionCommand.DropNames(kept, List.of(), List.of(), ids, List.of())));
+        for (int from = 0; from + perEntryMax < waits.size(); ) {
+            Instant before = waits.get(from + perEntryMax).notifiedAt();
+            List<NameRetentionCommand.Wait> batch = waits.subList(from, from + perEntryMax);
+            apply.accept(new NameRetentionCommand.DropNames(before, List.of(), List.of(), List.of(), batch));
+            long counted = batch.stream()
+                    .filter(wait -> wait.notifiedAt().isBefore(before))
+                    .count();
+            from += counted == 0 ? perEntryMax : (int) counted;
+        }
+        // The rules skip any waiting times that have already been counted.
+        List<NameRetentionCommand.Wait> remainder =
+                waits.subList(Math.max(0, waits.size() - perEntryMax), waits.size());
+        var last = new NameRetentionCommand.DropNames(input.cutoff(), List.of(), List.of(), List.of(), remainder);
+        if (history.nameRetention().droppedBefore().isBefore(input.cutoff())) {
+            apply.accept(last);
+        }
+        // Each command deletes only part of a long outbox, so repeat it until nothing old is left.
+        while (history.stored().hasEventsBefore(history.nameRetention().droppedBefore())) {
+            apply.accept(last);
+        }
+    }
+
+    private void dropReservations(SearchInput input, Consumer<List<ReservationId>> drop) {
+        SortedMap<Integer, Instant> liveEnds = new TreeMap<>();
+        List<Reservation> expired = new ArrayList<>();
+        input.live()
+                .seats()
+                .forEach(seat -> seat.endingAfter(Instant.MIN, Integer.MAX_VALUE)
+                        .forEach(live -> {
+                            // A live reservation may still end early, but not before now.
+                            liveEnds.merge(
+                                    live.number() / IDS_PER_BLOCK,
+                                    earlier(live.slot().end(), input.now()),
+                                    ExpiredDataSearch::earlier);
+                            if (ExpiredPersonalData.hasEndedBefore(input.cutoff(), live)) {
+                                expired.add(live);
+                            }
+                        }));
+        for (int block : dueBlocks(input)) {
+            earliestEnds.remove(block);
+            Optional.ofNullable(liveEnds.get(block)).ifPresent(end -> earliestEnds.put(block, end));
+            var first = new ReservationId(block * IDS_PER_BLOCK);
+            for (Reservation past :
+                    history.stored().pastBetween(first, new ReservationId(first.value() + IDS_PER_BLOCK - 1))) {
+                if (ExpiredPersonalData.hasEndedBefore(input.cutoff(), past)) {
+                    expired.add(past);
+                } else {
+                    earliestEnds.merge(block, past.slot().end(), ExpiredDataSearch::earlier);
+                }
+            }
+            if (expired.size() >= SORT_BATCH_MAX) {
+                dropByEnd(expired, drop);
+            }
+        }
+        dropByEnd(expired, drop);
+    }
+
+    private List<Integer> dueBlocks(SearchInput input) {
+        if (searchedUpTo < input.lastReservationNumber()) {
+            IntStream.rangeClosed((searchedUpTo + 1) / IDS_PER_BLOCK, input.lastReservationNumber() / IDS_PER_BLOCK)
+                    .forEach(block -> earliestEnds.put(block, Instant.MIN));
+            searchedUpTo = input.lastReservationNumber();
+        }
+        return earliestEnds.entrySet().stream()
+                .filter(block -> block.getValue().isBefore(input.cutoff()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void dropByEnd(List<Reservation> expired, Consumer<List<ReservationId>> drop) {
+        expired.sort(Comparator.comparing(each -> each.slot().end()));
+        batches(expired.stream().map(Reservation::id).toList()).forEach(drop);
+        expired.clear();
+    }
+
+    private <T> Stream<List<T>> batches(List<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(perEntryMax));
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+}

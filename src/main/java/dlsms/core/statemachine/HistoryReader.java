@@ -1,0 +1,60 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.NameRetention;
+import dlsms.core.storage.LibraryRecords;
+import dlsms.core.storage.StoredHistory;
+import java.time.LocalDate;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Gives other threads access to the daily totals and to the retention period for names. */
+public final class HistoryReader {
+
+    private static final int DAYS_PER_READ = 7;
+
+    private final LibraryRecords records;
+    private final Supplier<NameRetention> nameRetention;
+    private final AtomicLong version = new AtomicLong();
+
+    HistoryReader(LibraryRecords records, Supplier<NameRetention> nameRetention) {
+        this.records = records;
+        this.nameRetention = nameRetention;
+    }
+
+    public NameRetention nameRetention() {
+        return nameRetention.get();
+    }
+
+    /** The main loop calls this before reservations move to the totals on the disk. */
+    void incrementVersion() {
+        version.incrementAndGet();
+    }
+
+    /**
+     * Returns a counter that increases when reservations move into the totals. A reader gets it on the main loop's
+     * thread, and again after reading the disk. If it is unchanged, the reader has seen each reservation exactly once,
+     * either individually or in the totals.
+     */
+    public long version() {
+        return version.get();
+    }
+
+    /** Passes a branch's per-area totals for an inclusive date range to the consumer. Reads the disk in batches. */
+    public void forEachTotal(String branch, LocalDate first, LocalDate last, Consumer<DayTotals> consumer) {
+        for (LocalDate from = first; !from.isAfter(last); from = from.plusDays(DAYS_PER_READ)) {
+            LocalDate until = from.plusDays(DAYS_PER_READ - 1L);
+            stored().totals(branch, from, until.isAfter(last) ? last : until).forEach(consumer);
+        }
+    }
+
+    /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */
+    public void purge() {
+        stored().purge();
+    }
+
+    StoredHistory stored() {
+        return records.history();
+    }
+}

@@ -1,0 +1,60 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Publishes presence data to other threads. Screens' last-seen times are not part of the state: each node reads them
+ * from the log and loses them on restart. Written by the main loop's thread, and readable by any thread.
+ */
+public final class PresenceTracker {
+
+    private final Map<Scope, Instant> screenLastSeen = new ConcurrentHashMap<>();
+    private volatile boolean isNeeded;
+    private volatile long suspendedAreas;
+
+    PresenceTracker() {}
+
+    void onApplied(LibraryCommand command, Instant stamp, LibraryState state) {
+        if (command instanceof PresenceCommand.SeeScreen(Scope place)) {
+            screenLastSeen.put(place, stamp);
+            load(state);
+        } else if (command instanceof PresenceCommand.SuspendPresence
+                || command instanceof LibraryCommand.SetBookingRules) {
+            load(state);
+        }
+    }
+
+    void load(LibraryState state) {
+        isNeeded = state.rules().isSet(BookingRule.PRESENCE);
+        suspendedAreas = state.places().areasWithScreensOffline().size();
+    }
+
+    /** Returns whether the presence rule is set in any scope. */
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    /** Returns the number of areas that need no code because their screens are offline. */
+    public long suspendedAreas() {
+        return suspendedAreas;
+    }
+
+    /** Returns when a screen for the area, or for its whole branch, last fetched a code. */
+    public Optional<Instant> lastSeen(Scope place) {
+        return Stream.of(place, new Scope(place.branch(), ""))
+                .map(screenLastSeen::get)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,65 @@
+package dlsms.core.storage;
+
+import dlsms.core.model.Picture;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The durable state. Each write is atomic. A power cut may lose the latest writes, which are then restored from the
+ * log. Confined to the main loop's thread, except for the methods that read history.
+ */
+public interface LibraryRecords {
+
+    /** Loads the live records into an empty state and returns how far it has applied the log. */
+    AppliedState load(LibraryState state);
+
+    /**
+     * Passes all remembered requests to {@code consumer}, oldest first. Only their lookup fields are read, because
+     * there are many.
+     */
+    void loadRequests(RequestConsumer consumer);
+
+    /** Receives a remembered request. */
+    interface RequestConsumer {
+
+        /** @param index index of the log entry that applied the request */
+        void accept(int idHash, long index, long stampMicros);
+    }
+
+    /** Returns the request that the entry at {@code index} applied. */
+    Optional<RememberedRequest> request(long index);
+
+    /** Writes a change atomically. */
+    void write(StateChange change);
+
+    /** Returns a past reservation. Thread-safe. */
+    Optional<Reservation> past(ReservationId id);
+
+    /** Returns at most {@code max} of a user's past reservations, in descending order of id. Thread-safe. */
+    List<Reservation> pastOf(UserId user, int max);
+
+    /** Returns a user's past reservations that have a room answer, without reading the others. */
+    List<Reservation> pastWithRoomAnswer(UserId user);
+
+    /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
+    List<Reservation> pastUpTo(ReservationId last, int max);
+
+    /** Returns the content of a picture. By default, the records have none. Thread-safe. */
+    default Optional<Picture.Content> picture(String hash) {
+        return Optional.empty();
+    }
+
+    /** Returns all times of {@link StateChange#calendarChanges}. By default, the records have none. */
+    default Map<Long, Instant> calendarChanges() {
+        return Map.of();
+    }
+
+    /** Returns the reader for totals and ranges of the history. Thread-safe. */
+    StoredHistory history();
+}

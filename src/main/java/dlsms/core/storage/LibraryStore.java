@@ -1,0 +1,278 @@
+package dlsms.core.storage;
+
+import com.google.protobuf.UnsafeByteOperations;
+import dlsms.core.codec.ChangeCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.PictureCodec;
+import dlsms.core.codec.ReservationCodec;
+import dlsms.core.codec.UserCodec;
+import dlsms.core.codec.ValueCodec;
+import dlsms.core.model.Cluster;
+import dlsms.core.model.DayTotals;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetentionEvent;
+import dlsms.core.model.Picture;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.Event;
+import dlsms.wire.command.PictureContent;
+import dlsms.wire.command.RequestRecord;
+import dlsms.wire.command.ReservationRecord;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The state in RocksDB. Live records are loaded once at startup and written through. History is read on demand. */
+public final class LibraryStore implements LibraryRecords, StoredHistory {
+
+    /** The number of log entries whose events are kept: 90 s at 11,000 entries per second. */
+    public static final long OUTBOX_ENTRIES_MAX = 1_000_000;
+
+    /** The maximum uncompressed size of the events that are kept. */
+    public static final long OUTBOX_BYTES_MAX = 256L << 20;
+
+    private final RocksDatabase database;
+    private final PastRecords past;
+    private final TotalsRecords totals;
+    private final OutboxWriter outbox;
+    private final TrimmedFamily requests;
+
+    /**
+     * Creates a store on an open database. Reads only the start positions of the outbox and the remembered requests.
+     */
+    public LibraryStore(RocksDatabase database) {
+        this(database, OutboxLimits.DEFAULT);
+    }
+
+    LibraryStore(RocksDatabase database, OutboxLimits outboxLimits) {
+        this.database = database;
+        this.past = new PastRecords(database);
+        this.totals = new TotalsRecords(database);
+        this.outbox = new OutboxWriter(database, outboxLimits);
+        this.requests = new TrimmedFamily(database, ColumnFamily.REQUESTS);
+    }
+
+    @Override
+    public AppliedState load(LibraryState state) {
+        database.get(ColumnFamily.META, MetaKey.CLUSTER)
+                .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()))
+                .map(ValueCodec::decode)
+                .ifPresent(state::restore);
+        try {
+            RecordKind.ALL.forEach(kind -> forEachRecord(kind, state::restore));
+        } catch (IllegalStateException e) {
+            throw new CorruptDataException("the state contradicts itself: " + e.getMessage(), e);
+        }
+        MessageRecords.load(database, state.messages());
+        AppliedState applied = database.withFolder(AppliedRecords::read);
+        state.restore(applied.lastIds());
+        state.restore(applied.retention());
+        state.restore(applied.level());
+        state.restore(applied.upgradeHold());
+        state.recordOutageEnd(applied.outageEnd());
+        state.restoreLastReservationBelowLevelThree(applied.lastReservationBelowLevelThree());
+        return applied;
+    }
+
+    @Override
+    public void loadRequests(RequestConsumer requestConsumer) {
+        try (Cursor cursor = database.cursor(ColumnFamily.REQUESTS).seekToFirst()) {
+            while (cursor.isValid()) {
+                var request = RequestLookupFields.decode(cursor.key(), cursor.value());
+                requestConsumer.accept(request.idHash(), request.index(), request.stampMicros());
+                cursor.next();
+            }
+        }
+    }
+
+    private void forEachRecord(RecordKind<?, ?> kind, Consumer<StateRecord> consumer) {
+        try (Cursor cursor = database.cursor(kind.family()).seek(kind.prefix())) {
+            while (cursor.isValidWithin(kind.prefix())) {
+                consumer.accept(kind.read(cursor.key(), cursor.value()));
+                cursor.next();
+            }
+        }
+    }
+
+    @Override
+    public Optional<RememberedRequest> request(long index) {
+        byte[] key = BigEndianKeys.ofIndex(index);
+        return database.get(ColumnFamily.REQUESTS, key)
+                .map(record -> Frame.unwrap(ColumnFamily.REQUESTS, key, record, RequestRecord.parser()))
+                .map(LibraryStore::decode);
+    }
+
+    @Override
+    public void write(StateChange change) {
+        RocksBatch batch = database.batch();
+        change.events().forEach(entry -> put(batch, entry));
+        change.messages().forEach(event -> MessageRecords.put(batch, event));
+        change.evicted().forEach(reservation -> past.move(batch, ReservationCodec.encode(reservation)));
+        change.requests().forEach(request -> put(batch, request));
+        change.pictures()
+                .forEach((hash, content) -> content.ifPresentOrElse(
+                        stored -> batch.put(ColumnFamily.META, MetaKey.picture(hash), PictureCodec.encode(stored)),
+                        () -> batch.delete(ColumnFamily.META, MetaKey.picture(hash))));
+        change.calendarChanges().forEach((key, time) -> CalendarChangeRecords.put(batch, key, time));
+        batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.encodeFramed(change.applied()));
+        if (!change.totals().isEmpty()) {
+            totals.add(batch, change.totals());
+        }
+        Instant droppedBefore = change.applied().retention().names().droppedBefore();
+        outbox.dropBefore(batch, Micros.of(droppedBefore));
+        outbox.write(batch, change.events(), change.applied().position().index());
+        requests.trim(batch, change.requestsKeptFrom(), droppedBefore);
+        database.write(batch);
+    }
+
+    // Writes the records that the events changed. This runs on every node for every reservation, so it reuses the
+    // encodings made for the outbox.
+    private void put(RocksBatch batch, StateChange.EntryEvents entry) {
+        for (int at = 0; at < entry.events().size(); at++) {
+            put(batch, entry.events().get(at), entry.record().getEvents(at));
+        }
+    }
+
+    private void put(RocksBatch batch, LibraryEvent event, Event encoded) {
+        event.changed().ifPresent(changed -> put(batch, changed, encoded));
+        switch (event) {
+            case LibraryEvent.ClusterInitialized(Cluster cluster) ->
+                batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // including its secret
+            case LibraryEvent.HistoryDropped(List<Reservation> dropped, int next) ->
+                dropped.forEach(reservation -> past.drop(batch, reservation));
+            case NameRetentionEvent.NamesDropped dropped -> {
+                dropped.records().forEach(reservation -> past.drop(batch, reservation));
+                dropped.waitlist()
+                        .forEach(id -> batch.delete(ColumnFamily.WAITLIST, RecordKind.WAITLIST_ENTRY.key(id.value())));
+            }
+            case NameRetentionEvent other -> {} // written with the applied state, or with the totals
+            case LibraryEvent.Changed changed -> {} // already written
+            case LibraryEvent.WaiterNotified notified -> {} // already written
+            case LibraryEvent.RetentionSet set -> {} // written with the applied state
+            case LibraryEvent.LevelRaised raised -> {} // written with the applied state
+            case LibraryEvent.TimeSetBack back -> {} // written with the applied state
+            case LibraryEvent.OperationExecuted executed -> {}
+            case LibraryEvent.MessagesChanged other -> {} // written separately, by MessageRecords
+        }
+    }
+
+    private void put(RocksBatch batch, LibraryEvent.Changed changed, Event encoded) {
+        StateRecord record = changed.record();
+        ColumnFamily family = RecordKind.of(record).family();
+        byte[] key = RecordKind.of(record).key(record.number());
+        if (changed.after().isEmpty()) {
+            if (record instanceof Reservation deleted) {
+                past.drop(batch, deleted);
+            } else {
+                batch.delete(family, key);
+            }
+            return;
+        }
+        switch (record) {
+            case User user -> batch.put(family, key, UserCodec.encode(user)); // including the password hash
+            case Reservation ended
+            when !ended.status().occupiesSeat() ->
+                past.move(batch, (ReservationRecord) ChangeCodec.recordAfter(encoded));
+            default -> batch.put(family, key, ChangeCodec.recordAfter(encoded));
+        }
+    }
+
+    private static void put(RocksBatch batch, RememberedRequest request) {
+        batch.put(
+                ColumnFamily.REQUESTS, BigEndianKeys.ofIndex(request.position().index()), encode(request));
+    }
+
+    @Override
+    public Optional<Reservation> past(ReservationId id) {
+        return database.reportingCorruption(() -> past.find(id));
+    }
+
+    @Override
+    public List<Reservation> pastOf(UserId user, int max) {
+        return database.reportingCorruption(() -> past.findByUser(user, max));
+    }
+
+    @Override
+    public List<Reservation> pastWithRoomAnswer(UserId user) {
+        return database.reportingCorruption(() -> past.withRoomAnswer(user));
+    }
+
+    @Override
+    public List<Reservation> pastUpTo(ReservationId last, int max) {
+        return database.reportingCorruption(() -> past.upTo(last, max));
+    }
+
+    @Override
+    public Optional<Picture.Content> picture(String hash) {
+        byte[] key = MetaKey.picture(hash);
+        return database.reportingCorruption(() -> database.get(ColumnFamily.META, key)
+                .map(record -> Frame.unwrap(ColumnFamily.META, key, record, PictureContent.parser()))
+                .map(PictureCodec::decode));
+    }
+
+    @Override
+    public Map<Long, Instant> calendarChanges() {
+        return CalendarChangeRecords.load(database);
+    }
+
+    @Override
+    public StoredHistory history() {
+        return this;
+    }
+
+    @Override
+    public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
+        return database.reportingCorruption(() -> past.between(first, last));
+    }
+
+    @Override
+    public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
+        return database.reportingCorruption(() -> totals.find(branch, first, last));
+    }
+
+    @Override
+    public boolean hasEventsBefore(Instant moment) {
+        return new Outbox(database)
+                .after(0, 1, 1).entries().stream()
+                        .anyMatch(entry -> entry.stamp().isBefore(moment));
+    }
+
+    @Override
+    public void purge() {
+        database.purge();
+    }
+
+    private static RequestRecord encode(RememberedRequest request) {
+        return RequestRecord.newBuilder()
+                .setActorUserId(request.actor().value())
+                .setRequestId(request.requestId())
+                .setCommandHash(UnsafeByteOperations.unsafeWrap(request.commandHash()))
+                .setAnswer(UnsafeByteOperations.unsafeWrap(request.answer()))
+                .setIndex(request.position().index())
+                .setTerm(request.position().term())
+                .setStamp(request.stampMicros())
+                .setIdHash(request.idHash())
+                .build();
+    }
+
+    private static RememberedRequest decode(RequestRecord record) {
+        return new RememberedRequest(
+                new UserId(record.getActorUserId()),
+                record.getRequestId(),
+                record.getIdHash(),
+                record.getCommandHash().toByteArray(),
+                record.getAnswer().toByteArray(),
+                new LogPosition(record.getTerm(), record.getIndex()),
+                record.getStamp());
+    }
+}

@@ -1,0 +1,259 @@
+package dlsms.engine.node;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Admission control: limits how many requests of one kind may wait for an answer, to about as many as can be answered
+ * within the longest acceptable wait. Further requests are refused immediately, before any work is done.
+ *
+ * <p>The limit is adjusted at intervals. During a burst some requests are still answered quickly; with a standing queue
+ * none are. If even the quickest answer took too long in two consecutive intervals, the limit falls. If requests were
+ * refused although answers were quick, it rises. "Too long" means {@link NodeSettings.AdmissionLimits#waitMax} more
+ * than an answer takes without a queue, so a slow disk alone doesn't cause refusals for long.
+ *
+ * <p>If the leader refuses requests that this node has forwarded, this node refuses a share of further requests itself.
+ */
+final class AdmissionControl {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionControl.class);
+
+    /** The minimum time between two log lines about the same limit. */
+    private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** The maximum retry delay suggested to refused callers. */
+    private static final long RETRY_MILLIS_MAX = 2_000;
+
+    /** The limit rises by 1/STEP per interval. It can fall faster. */
+    private static final int STEP_DIVISOR = 8;
+
+    /** The denominator for {@code shareRefused}: the value that represents 100% of requests. */
+    private static final int SHARE_SCALE = 1_024;
+
+    /**
+     * The largest share that is refused. Some requests always pass, so that this node notices when the leader has
+     * capacity again.
+     */
+    private static final int SHARE_MAX = SHARE_SCALE - SHARE_SCALE / STEP_DIVISOR;
+
+    /**
+     * The number of consecutive slow intervals after which the limit falls. A single slow interval may be a pause of
+     * the whole machine.
+     */
+    private static final int SLOW_INTERVALS_THRESHOLD = 2;
+
+    private final String limitName;
+    private final String node;
+    private final int upperBound;
+    private final NodeSettings.AdmissionLimits settings;
+    private final Counters counters;
+    private final Clock clock;
+
+    private volatile int waitingMax;
+    private volatile long retryMillis;
+
+    // Statistics of the current interval, updated from any thread.
+    private final LongAdder answered = new LongAdder();
+    private final LongAccumulator minLatencyNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
+    private final LongAdder refused = new LongAdder();
+    private final LongAdder refusedFull = new LongAdder(); // refused because too many requests were waiting
+    private final LongAdder refusedByLeader = new LongAdder();
+    private volatile int peakWaiting; // approximate: if two threads write at once, the higher value may get lost
+    private volatile long leaderRetryMillis;
+    private volatile int shareRefused; // as a fraction of ALL
+    private volatile int shareSum; // running sum of shareRefused; approximate under races
+
+    // The fields below are confined to the main loop's thread.
+    private long intervalStartNanos;
+    private long baselineNanos; // how long an answer takes without a queue
+    private int slowIntervals; // consecutive slow intervals
+    private long lastLogNanos;
+
+    /**
+     * @param limitName the name of the limit, as reported to refused callers
+     * @param upperBound the upper bound of the limit
+     */
+    AdmissionControl(String limitName, int upperBound, NodeSettings settings, Counters counters, Clock clock) {
+        this.limitName = limitName;
+        this.node = settings.raft().self().value();
+        this.upperBound = upperBound;
+        this.settings = settings.admission();
+        this.counters = counters;
+        this.clock = clock;
+        this.waitingMax = Math.min(upperBound, this.settings.waitingInitial());
+        this.retryMillis = this.settings.waitMax().toMillis();
+        this.intervalStartNanos = clock.nanos();
+        this.lastLogNanos = intervalStartNanos - LOG_INTERVAL_NANOS;
+    }
+
+    /**
+     * Returns whether a new request must be refused while {@code waiting} requests wait, and counts the refusal.
+     * Thread-safe.
+     */
+    boolean shouldRefuse(int waiting) {
+        if (waiting > peakWaiting) {
+            peakWaiting = waiting;
+        }
+        boolean full = waiting >= waitingMax;
+        if (!full && !isInRefusedShare()) {
+            return false;
+        }
+        refused.increment();
+        if (full) {
+            refusedFull.increment();
+        }
+        counters.refused(limitName);
+        return true;
+    }
+
+    /**
+     * Returns whether to shed this request. Refusals are spread evenly without randomness: each request adds the
+     * refused share to a running sum, and is refused if the sum reaches {@code ALL}.
+     */
+    private boolean isInRefusedShare() {
+        int share = shareRefused;
+        if (share == 0) {
+            return false;
+        }
+        int now = shareSum + share;
+        shareSum = now >= SHARE_SCALE ? now - SHARE_SCALE : now;
+        return now >= SHARE_SCALE;
+    }
+
+    /** Records a completed request that was queued at {@code sinceNanos}. Thread-safe. */
+    void answered(long sinceNanos) {
+        answered.increment();
+        minLatencyNanos.accumulate(clock.nanos() - sinceNanos);
+    }
+
+    /**
+     * Records that the overloaded leader refused a forwarded request, and the retry delay that it suggested.
+     * Thread-safe.
+     */
+    void refusedByLeader(long afterMillis) {
+        refusedByLeader.increment();
+        leaderRetryMillis = afterMillis;
+        counters.refused(Counters.BY_LEADER);
+    }
+
+    String limitName() {
+        return limitName;
+    }
+
+    /** Returns the delay after which a refused caller may retry. Thread-safe. */
+    long retryMillis() {
+        return retryMillis;
+    }
+
+    /** Returns how many requests may currently wait. Thread-safe. */
+    int waitingMax() {
+        return waitingMax;
+    }
+
+    /** Adjusts the limit if the current interval is over. Called periodically on the main loop's thread. */
+    void adjustIfDue() {
+        long elapsedNanos = clock.nanos() - intervalStartNanos;
+        if (elapsedNanos < settings.interval().toNanos()) {
+            return;
+        }
+        long answers = answered.sum();
+        long leaderRefusals = refusedByLeader.sum();
+        if (answers + leaderRefusals > 0) {
+            adjustLimit(answers, leaderRefusals, elapsedNanos);
+            startInterval();
+        } else if (peakWaiting == 0) {
+            shareRefused = 0;
+            startInterval();
+        }
+        // Otherwise requests are waiting but none was answered. There is no data yet, so the interval continues with
+        // the same limit.
+    }
+
+    private void adjustLimit(long answers, long leaderRefusals, long elapsedNanos) {
+        long minLatency = minLatencyNanos.get();
+        if (answers > 0) {
+            updateBaselineLatency(minLatency);
+        }
+        long acceptableNanos = baselineNanos + settings.waitMax().toNanos();
+        long localRefusals = refused.sum();
+        int before = waitingMax;
+        int used = Math.min(before, peakWaiting);
+        boolean slow = answers > 0 && !isQueueNegligible() && minLatency > acceptableNanos;
+        slowIntervals = slow ? slowIntervals + 1 : 0;
+        if (slowIntervals >= SLOW_INTERVALS_THRESHOLD) {
+            waitingMax = clampLimit(Math.max(answers * acceptableNanos / elapsedNanos, used / 2), before);
+        } else if (leaderRefusals > 0) {
+            waitingMax = clampLimit(used - used / STEP_DIVISOR, before);
+        } else if (refusedFull.sum() > 0 && !slow) {
+            waitingMax = Math.min(upperBound, before + Math.max(1, before / STEP_DIVISOR));
+        }
+        shareRefused = leaderRefusals > 0 || shareRefused > 0
+                ? computeShare(answers, answers + localRefusals + leaderRefusals)
+                : 0;
+        retryMillis = retryMillis(answers, localRefusals + leaderRefusals);
+        if (localRefusals > 0) {
+            logOverload(localRefusals, answers, answers > 0 ? minLatency : elapsedNanos);
+        }
+    }
+
+    /**
+     * Computes the share of requests to refuse locally, so that the leader receives 25% more requests than it accepts
+     * (at least one more). Refusing locally is cheaper, because a refusal by the leader wastes work on two nodes. If
+     * the leader accepts all requests, the share falls.
+     */
+    private static int computeShare(long answers, long requests) {
+        return Math.clamp((requests - answers - Math.max(1, answers / 4)) * SHARE_SCALE / requests, 0, SHARE_MAX);
+    }
+
+    private void logOverload(long localRefusals, long answers, long minLatency) {
+        if (clock.nanos() - lastLogNanos >= LOG_INTERVAL_NANOS) {
+            lastLogNanos = clock.nanos();
+            LOG.warn(
+                    "event=overloaded node={} limit={} refused={} answered={} waiting={} quickest_ms={} usual_ms={}",
+                    node,
+                    limitName,
+                    localRefusals,
+                    answers,
+                    waitingMax,
+                    minLatency / 1_000_000,
+                    baselineNanos / 1_000_000);
+        }
+    }
+
+    /** Returns whether queueing is negligible, meaning that latency depends only on the disk and the network. */
+    private boolean isQueueNegligible() {
+        return peakWaiting <= settings.negligibleQueueMax();
+    }
+
+    private void updateBaselineLatency(long minLatency) {
+        if (minLatency < baselineNanos) {
+            baselineNanos = minLatency;
+        } else if (isQueueNegligible()) {
+            baselineNanos += (minLatency - baselineNanos) / STEP_DIVISOR;
+        }
+    }
+
+    private int clampLimit(long target, int before) {
+        return (int) Math.min(before, Math.max(target, Math.min(upperBound, settings.waitingMin())));
+    }
+
+    /** Computes the retry delay. It grows with the ratio of refused to answered requests, to spread out the retries. */
+    private long retryMillis(long answers, long localRefusals) {
+        long baseMillis = settings.waitMax().toMillis();
+        long spread = baseMillis + baseMillis * localRefusals / Math.max(1, answers);
+        return Math.min(RETRY_MILLIS_MAX, Math.max(spread, refusedByLeader.sum() > 0 ? leaderRetryMillis : 0));
+    }
+
+    private void startInterval() {
+        intervalStartNanos = clock.nanos();
+        answered.reset();
+        minLatencyNanos.reset();
+        refused.reset();
+        refusedFull.reset();
+        refusedByLeader.reset();
+        peakWaiting = 0;
+    }
+}

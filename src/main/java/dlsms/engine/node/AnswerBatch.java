@@ -1,0 +1,42 @@
+package dlsms.engine.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Collects a turn's answers to callers and hands them to the I/O thread as one list at the end of the turn. Only final
+ * answers, which no later turn can change, may be added. Confined to the main loop's thread.
+ */
+final class AnswerBatch {
+
+    private final IoThread io;
+    private List<Runnable> pending = new ArrayList<>();
+
+    AnswerBatch(IoThread io) {
+        this.io = io;
+    }
+
+    <T> void add(CompletableFuture<T> caller, T answer) {
+        add(() -> caller.complete(answer));
+    }
+
+    void addFailure(CompletableFuture<?> caller, Throwable failure) {
+        add(() -> caller.completeExceptionally(failure));
+    }
+
+    /** Adds a task that runs when the callers are answered. */
+    void add(Runnable task) {
+        pending.add(task);
+    }
+
+    /** Passes all collected answers to the I/O thread, in order. */
+    void flush() {
+        if (pending.isEmpty()) {
+            return;
+        }
+        List<Runnable> batch = pending;
+        pending = new ArrayList<>();
+        io.execute(() -> batch.forEach(Runnable::run));
+    }
+}

@@ -1,0 +1,50 @@
+package dlsms.engine.node;
+
+import java.time.Duration;
+
+/**
+ * A clock that stops while the whole process is suspended (SIGSTOP, a frozen container, a migrating virtual machine).
+ * On the node's clock, a write during such a pause would seem to take as long as the pause, and the disk would be
+ * blamed. A thread that doesn't use the disk samples the clock regularly; a long gap between samples means that nothing
+ * in this process ran. Before the first sample this clock equals the node's. One thread calls {@link #sample}; any
+ * thread may call {@link #nanos}.
+ */
+final class PauseAwareClock {
+
+    /** The longest interval between two samples of the clock. */
+    static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
+
+    /** The maximum time that is counted between two samples. Allows for small delays on a busy processor. */
+    static final Duration SAMPLE_GAP_MAX = Duration.ofMillis(4 * SAMPLE_INTERVAL.toMillis());
+
+    /**
+     * A sample of the clock.
+     *
+     * @param nanos the time on the node's clock
+     * @param pausedNanos the total time for which the process was suspended before the sample
+     */
+    private record Sample(long nanos, long pausedNanos) {}
+
+    private final Clock clock;
+    private volatile Sample last;
+
+    PauseAwareClock(Clock clock) {
+        this.clock = clock;
+    }
+
+    void sample() {
+        long now = clock.nanos();
+        last = new Sample(now, pausedNanos(now));
+    }
+
+    /** Like {@link Clock#nanos}, but excludes the time during which this process was suspended. */
+    long nanos() {
+        long now = clock.nanos();
+        return now - pausedNanos(now);
+    }
+
+    private long pausedNanos(long now) {
+        Sample before = last;
+        return before == null ? 0 : before.pausedNanos() + Math.max(0, now - before.nanos() - SAMPLE_GAP_MAX.toNanos());
+    }
+}

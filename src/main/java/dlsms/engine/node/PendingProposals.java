@@ -1,0 +1,417 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.DiskHealth;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.MemberChange;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.ProposalResult;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * The pending proposals from this node's callers. Each is routed to the leader, and rerouted when the leader changes.
+ * Any thread may propose; the other methods are confined to the main loop's thread unless they say otherwise.
+ */
+final class PendingProposals {
+
+    /** The limit name reported when the disk is low on space. */
+    static final String DISK_RESERVE_LIMIT = "disk-reserve";
+
+    /** The limit name reported when more proposals are waiting than can be answered in time. */
+    static final String WAIT_LIMIT = "proposalWaitMillisMax";
+
+    /** The limit name reported when no majority of the clocks agree. */
+    static final String CLOCK_SKEW_LIMIT = "clocksApartMax";
+
+    /** The retry delay for limits that only an operator can clear, by freeing disk space or setting a clock. */
+    private static final long OPERATOR_NEEDED_RETRY_MILLIS = 1_000;
+
+    private final NodeSettings.Limits limits;
+    private final NodePorts ports;
+    private final Inbox inbox;
+    private final AnswerBatch answers;
+    private final Counters counters;
+    private final Supplier<TurnStatus> turnStatus;
+    private final AdmissionControl admission;
+
+    private final AtomicLong tickets = new AtomicLong();
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final ConcurrentHashMap<Long, Proposal> waiting = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    // The appended proposals, ordered by index first, because committing an entry settles all proposals up to its
+    // index. Confined to the main loop's thread.
+    private final TreeMap<LogPosition, Proposal> appended =
+            new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
+
+    PendingProposals(
+            NodeSettings settings,
+            NodePorts ports,
+            NodeLoop.Mailboxes mailboxes,
+            Counters counters,
+            Supplier<TurnStatus> turnStatus) {
+        this.limits = settings.limits();
+        this.admission = new AdmissionControl(WAIT_LIMIT, limits.proposalsMax(), settings, counters, ports.clock());
+        this.ports = ports;
+        this.inbox = mailboxes.in();
+        this.answers = mailboxes.out();
+        this.counters = counters;
+        this.turnStatus = turnStatus;
+    }
+
+    CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline, Proposal.Scope scope) {
+        Optional<ProposalOutcome> refusal = checkLimits(command, deadline);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+        }
+        // Only forwarded proposals are checked here. This node's own callers passed admission control earlier.
+        if (scope == Proposal.Scope.ONLY_HERE && admission.shouldRefuse(waiting.size())) {
+            return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_LIMIT, admission.retryMillis()));
+        }
+        return start(new Proposal(tickets.incrementAndGet(), command, deadline, scope));
+    }
+
+    /** Proposes a membership change, if this node is the leader. */
+    CompletableFuture<ProposalOutcome> changeMembers(MemberChange change, Deadline deadline) {
+        Optional<ProposalOutcome> refusal = checkLimits(new byte[0], deadline);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+        }
+        return start(Proposal.of(tickets.incrementAndGet(), change, deadline));
+    }
+
+    private CompletableFuture<ProposalOutcome> start(Proposal proposal) {
+        route(proposal);
+        if (closed) {
+            finish(proposal, proposal.abandonedOutcome("the node is closing"));
+        }
+        return proposal.answer;
+    }
+
+    int waiting() {
+        return waiting.size();
+    }
+
+    /** Thread-safe. */
+    AdmissionControl admission() {
+        return admission;
+    }
+
+    /**
+     * Returns the longest wait of any pending proposal, excluding time spent waiting for a leader. Scans all proposals.
+     * Thread-safe.
+     */
+    long longestWaitNanos() {
+        long now = ports.clock().nanos();
+        return waiting.values().stream()
+                .filter(proposal -> proposal.stage != Proposal.Stage.PARKED)
+                .mapToLong(proposal -> now - proposal.routedAtNanos)
+                .max()
+                .orElse(0);
+    }
+
+    /** Handles the results of this turn's proposals, then the proposals whose entries were applied. */
+    void complete(List<ProposalResult> proposalResults, List<AppliedProposal> applied) {
+        int before = appended.size();
+        for (ProposalResult result : proposalResults) {
+            Optional.ofNullable(waiting.get(result.ticket())).ifPresent(proposal -> settle(proposal, result));
+        }
+        int inFlight = appended.size();
+        for (AppliedProposal appliedProposal : applied) {
+            complete(appliedProposal);
+        }
+        if (appended.isEmpty() && inFlight > 0) {
+            inbox.onBatchEnded(inFlight);
+        } else if (inFlight > before) {
+            inbox.onBatchStarted();
+        }
+    }
+
+    /** Answers Unknown for proposals whose entries were replaced by a snapshot up to {@code base}. */
+    void onSnapshotInstalled(LogPosition base) {
+        while (!appended.isEmpty() && appended.firstKey().index() <= base.index()) {
+            finish(
+                    appended.pollFirstEntry().getValue(),
+                    new ProposalOutcome.Unknown("a snapshot took the place of its entry"));
+        }
+    }
+
+    /**
+     * Abandons the proposals that are appended or queued on this node. Forwarded proposals are still answered by the
+     * leader.
+     */
+    void onDiskFailure() {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.stage == Proposal.Stage.APPENDED || proposal.stage == Proposal.Stage.QUEUED) {
+                abandon(proposal, "the disk failed");
+            }
+        }
+        appended.clear();
+    }
+
+    /** Routes the proposals that waited for a leader, if there is one now. */
+    void routeParked() {
+        if (waiting.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
+            return;
+        }
+        // Scans all proposals, because a separate list of parked proposals would have to be purged of answered ones.
+        waiting.values().stream()
+                .filter(proposal -> proposal.stage == Proposal.Stage.PARKED && !proposal.answer.isDone())
+                .sorted(Comparator.comparingLong(proposal -> proposal.ticket))
+                .forEach(this::route);
+    }
+
+    /**
+     * Handles a leader change. The former leader may hang silently, so proposals that were forwarded to it time out
+     * after {@code gracePeriod}. The caller may then retry with the same request id.
+     */
+    void onLeaderChanged(Duration gracePeriod) {
+        inbox.onBatchEnded(0); // waiting proposals need not wait for a former leader's batch
+        Optional<NodeId> leader = turnStatus.get().raft().leader();
+        Deadline graceEnd = Deadline.in(gracePeriod, ports.clock());
+        for (Proposal proposal : waiting.values()) {
+            boolean sentToFormerLeader =
+                    proposal.stage == Proposal.Stage.FORWARDED && !proposal.forwardedTo.equals(leader);
+            if (leader.isPresent() && sentToFormerLeader && proposal.abandonAt.nanos() - graceEnd.nanos() > 0) {
+                proposal.abandonAt = graceEnd;
+            }
+        }
+    }
+
+    /** Answers the proposals that have timed out. */
+    void expire() {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.abandonAt.isExpired(ports.clock())) {
+                abandon(
+                        proposal,
+                        proposal.abandonAt == proposal.deadline ? "the deadline passed" : "the leader changed");
+            }
+        }
+    }
+
+    /** Abandons the proposals because no majority is reachable, except those that are still queued for a turn. */
+    void onMajorityLost(String reason) {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.stage != Proposal.Stage.QUEUED) {
+                abandon(proposal, reason);
+            }
+        }
+    }
+
+    /**
+     * Answers proposals whose deadline has passed while the main loop hangs. The loop may be processing any of them, so
+     * the answer is Unknown. They count as waiting until the loop resumes and removes them. Thread-safe.
+     */
+    void answerOverdue() {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.deadline.isExpired(ports.clock())) {
+                proposal.answer.complete(new ProposalOutcome.Unknown("the node hangs"));
+            }
+        }
+    }
+
+    /** Fails all waiting and future proposals. */
+    void close(String reason) {
+        closed = true;
+        for (Proposal proposal : waiting.values()) {
+            abandon(proposal, reason);
+        }
+    }
+
+    private Optional<ProposalOutcome> checkLimits(byte[] command, Deadline deadline) {
+        if (closed || deadline.isExpired(ports.clock())) {
+            return Optional.of(new ProposalOutcome.Refused(closed ? "the node is closing" : "the deadline passed"));
+        }
+        if (command.length > limits.commandBytesMax()) {
+            counters.refused("commandBytesMax");
+            return Optional.of(new ProposalOutcome.Busy("commandBytesMax"));
+        }
+        if (waiting.size() >= limits.proposalsMax()) {
+            return Optional.of(busy("proposalsMax"));
+        }
+        if (waitingBytes.get() + command.length > limits.proposalsBytesMax()) {
+            return Optional.of(busy("proposalsBytesMax"));
+        }
+        return Optional.empty();
+    }
+
+    /** Queues, forwards, parks or refuses a proposal. Its stage is set before it becomes visible to other threads. */
+    private void route(Proposal proposal) {
+        TurnStatus now = turnStatus.get();
+        Optional<NodeId> leader = now.raft().leader();
+        proposal.routedAtNanos = ports.clock().nanos();
+        if (now.isLeader() && !now.canStamp(proposal)) {
+            routeWithoutAgreedTime(proposal, now.clockAgreement());
+        } else if (now.isLeader()) {
+            proposal.stage = Proposal.Stage.QUEUED;
+            register(proposal);
+            if (!inbox.offer(proposal)) {
+                finish(
+                        proposal,
+                        inbox.isClosed() ? proposal.abandonedOutcome("the node is closing") : busy("inboxInputsMax"));
+            }
+        } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
+            finish(proposal, new ProposalOutcome.Refused(notLeaderMessage(leader)));
+        } else if (leader.isPresent()) {
+            proposal.stage = Proposal.Stage.FORWARDED;
+            proposal.forwardedTo = leader;
+            proposal.abandonAt = proposal.deadline;
+            register(proposal);
+            forward(proposal, leader.get());
+        } else if (now.disk() == DiskHealth.FULL) {
+            finish(proposal, busy(DISK_RESERVE_LIMIT));
+        } else {
+            proposal.stage = Proposal.Stage.PARKED;
+            register(proposal);
+        }
+    }
+
+    /**
+     * Handles a proposal on a leader that has no agreed time. If the other clocks simply haven't answered yet, the
+     * proposal waits.
+     */
+    private void routeWithoutAgreedTime(Proposal proposal, ClusterClock.AgreementState time) {
+        register(proposal);
+        if (time == ClusterClock.AgreementState.APART) {
+            finish(proposal, busy(CLOCK_SKEW_LIMIT));
+        } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
+            finish(proposal, new ProposalOutcome.Refused("this node has not heard the clocks of a majority yet"));
+        }
+    }
+
+    private static String notLeaderMessage(Optional<NodeId> leader) {
+        return "this node does not lead" + leader.map(id -> ", " + id + " does").orElse("");
+    }
+
+    private void register(Proposal proposal) {
+        if (waiting.putIfAbsent(proposal.ticket, proposal) == null) {
+            waitingBytes.addAndGet(proposal.command.length);
+        }
+    }
+
+    private void forward(Proposal proposal, NodeId leader) {
+        ports.peers().forward(leader, proposal.command, proposal.deadline).thenAccept(result -> {
+            switch (result) {
+                case ProposalOutcome.Refused refused -> onLeaderRefused(proposal, refused);
+                case AppliedProposal applied -> onLeaderApplied(proposal, applied);
+                case ProposalOutcome.Busy busy -> onLeaderBusy(proposal, busy);
+                case ProposalOutcome.Unknown unknown -> finish(proposal, unknown);
+            }
+        });
+    }
+
+    private void onLeaderRefused(Proposal proposal, ProposalOutcome.Refused refused) {
+        if (proposal.deadline.isExpiredOrCancelled(ports.clock())) {
+            finish(proposal, refused);
+        } else {
+            proposal.stage = Proposal.Stage.PARKED;
+        }
+    }
+
+    /** Handles a Busy answer from the leader. Uses this node's own retry delay if the leader suggested none. */
+    private void onLeaderBusy(Proposal proposal, ProposalOutcome.Busy busy) {
+        boolean hasRetryDelay = busy.retryMillis() > 0;
+        if (hasRetryDelay && !needsOperator(busy.limit())) { // fewer requests would not help a full disk
+            admission.refusedByLeader(busy.retryMillis());
+        }
+        finish(proposal, hasRetryDelay ? busy : new ProposalOutcome.Busy(busy.limit(), admission.retryMillis()));
+    }
+
+    private void onLeaderApplied(Proposal proposal, AppliedProposal applied) {
+        admission.answered(proposal.routedAtNanos);
+        finish(proposal, applied);
+    }
+
+    private void settle(Proposal proposal, ProposalResult result) {
+        switch (result) {
+            case ProposalResult.Appended(long ticket, LogPosition position) -> {
+                proposal.position = position;
+                appended.put(position, proposal);
+            }
+            case ProposalResult.NotLeader(long ticket, Optional<NodeId> leader) ->
+                rerouteOrRefuse(proposal, notLeaderMessage(leader));
+            case ProposalResult.Refused refused ->
+                answerAfterTurn(proposal, new ProposalOutcome.Refused(refused.reason()));
+            case ProposalResult.Busy(long ticket, ProposalResult.Busy.Reason reason) -> {
+                switch (reason) {
+                    case UNCOMMITTED_BYTES -> answerAfterTurn(proposal, busy("uncommittedBytesMax"));
+                    case HAND_OVER -> rerouteOrRefuse(proposal, "leadership is being handed over");
+                    case DISK -> onDiskBusy(proposal);
+                }
+            }
+        }
+    }
+
+    private void onDiskBusy(Proposal proposal) {
+        if (turnStatus.get().disk() == DiskHealth.FULL) {
+            answerAfterTurn(proposal, busy(DISK_RESERVE_LIMIT));
+        } else {
+            rerouteOrRefuse(proposal, "this node's disk is sick");
+        }
+    }
+
+    private void complete(AppliedProposal applied) {
+        long index = applied.position().index();
+        while (!appended.isEmpty() && appended.firstKey().index() <= index) {
+            Proposal proposal = appended.pollFirstEntry().getValue();
+            if (proposal.position.equals(applied.position())) {
+                answerAfterTurn(proposal, applied);
+                answers.add(() -> admission.answered(proposal.routedAtNanos));
+            } else {
+                // An entry from another term was committed at this index, so this proposal can never be committed
+                // (§5.3, Log Matching).
+                rerouteOrRefuse(proposal, "another entry took its place");
+            }
+        }
+    }
+
+    private void rerouteOrRefuse(Proposal proposal, String reason) {
+        switch (proposal.scope) {
+            case ONLY_HERE -> answerAfterTurn(proposal, new ProposalOutcome.Refused(reason));
+            case ANY_LEADER -> proposal.stage = Proposal.Stage.PARKED;
+        }
+    }
+
+    private void abandon(Proposal proposal, String reason) {
+        finish(proposal, proposal.abandonedOutcome(reason));
+        appended.remove(proposal.position, proposal);
+    }
+
+    /**
+     * Answers a proposal at the end of the turn. Use only for a proposal that a turn has already taken, since no later
+     * turn can take it again.
+     */
+    private void answerAfterTurn(Proposal proposal, ProposalOutcome result) {
+        unregister(proposal);
+        answers.add(proposal.answer, result);
+    }
+
+    /** Answers a proposal immediately. Thread-safe. */
+    private void finish(Proposal proposal, ProposalOutcome result) {
+        unregister(proposal);
+        proposal.answer.complete(result);
+    }
+
+    private void unregister(Proposal proposal) {
+        if (waiting.remove(proposal.ticket, proposal)) {
+            waitingBytes.addAndGet(-proposal.command.length);
+        }
+    }
+
+    private ProposalOutcome busy(String limit) {
+        counters.refused(limit);
+        return new ProposalOutcome.Busy(
+                limit, needsOperator(limit) ? OPERATOR_NEEDED_RETRY_MILLIS : admission.retryMillis());
+    }
+
+    private static boolean needsOperator(String limit) {
+        return limit.equals(DISK_RESERVE_LIMIT) || limit.equals(CLOCK_SKEW_LIMIT);
+    }
+}

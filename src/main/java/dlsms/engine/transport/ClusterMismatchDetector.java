@@ -1,0 +1,64 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.NodeId;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+
+/**
+ * Tracks members that belong to a different cluster than this node. A single such member probably has the wrong data
+ * folder. If a majority reports the same other cluster, this node has the wrong data folder. Thread-safe.
+ */
+final class ClusterMismatchDetector {
+
+    private final MemberAddresses members;
+    private final Supplier<List<String>> formerClusterIds;
+    private final SortedMap<NodeId, String> clusterIdsByPeer = new ConcurrentSkipListMap<>();
+    private final CompletableFuture<String> foreignMajority = new CompletableFuture<>();
+
+    private final CompletableFuture<String> superseded = new CompletableFuture<>();
+
+    ClusterMismatchDetector(MemberAddresses members) {
+        this(members, List::of);
+    }
+
+    /**
+     * @param formerClusterIds clusters from which this node's cluster was recovered; reports of their nodes are ignored
+     */
+    ClusterMismatchDetector(MemberAddresses members, Supplier<List<String>> formerClusterIds) {
+        this.members = members;
+        this.formerClusterIds = formerClusterIds;
+    }
+
+    /** Records that the peer refused a call because it belongs to {@code clusterId}. */
+    void onRefused(NodeId peer, String clusterId) {
+        if (formerClusterIds.get().contains(clusterId)) {
+            return;
+        }
+        clusterIdsByPeer.put(peer, clusterId);
+        long agreeing = clusterIdsByPeer.entrySet().stream()
+                .filter(each ->
+                        members.contains(each.getKey()) && each.getValue().equals(clusterId))
+                .count();
+        if (agreeing > members.size() / 2) {
+            foreignMajority.complete(clusterId);
+        }
+    }
+
+    /** Records that this node's cluster {@code clusterId} was recovered on other nodes, without this node. */
+    void superseded(String clusterId) {
+        superseded.complete(clusterId);
+    }
+
+    /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
+    CompletableFuture<String> superseded() {
+        return superseded;
+    }
+
+    /** Returns a future that completes with the id of another cluster if a majority of the members belong to it. */
+    CompletableFuture<String> foreignMajority() {
+        return foreignMajority;
+    }
+}

@@ -1,0 +1,133 @@
+package dlsms.feature.account;
+
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.ExternalIdentity;
+import dlsms.core.model.value.TypedText;
+import dlsms.integration.auth.Person;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the accounts of people who have a permanent identity at the university. Each account is linked to one person,
+ * and only that person can sign in to it through the university. The rules decide which account to link. Thread-safe.
+ */
+final class LinkedUsers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkedUsers.class);
+
+    private final Accounts accounts;
+
+    LinkedUsers(Accounts accounts) {
+        this.accounts = accounts;
+    }
+
+    /** Checks the password or code that a person entered to prove that they own an account. */
+    interface OwnershipProof {
+
+        /** The proof of a person who entered no password or code. */
+        OwnershipProof NONE = account -> CompletableFuture.completedFuture(Result.ok(""));
+
+        /**
+         * Returns the hash of the account's password or code if the person entered it, for {@link
+         * LibraryCommand.LinkPerson}.
+         */
+        CompletableFuture<Result<String>> hash(User account);
+    }
+
+    /** Finds, links or creates the person's account. */
+    CompletableFuture<Result<User>> findOrLink(
+            Call call, CallOrigin origin, Person person, ExternalIdentity identity, OwnershipProof proof) {
+        return accounts.findByIdentity(call, identity)
+                .thenCompose(result -> result.then(linked -> linked.isPresent()
+                        ? updateIfChanged(call, person, identity, linked.get())
+                        : link(call, person, identity, proof)))
+                .whenComplete((result, error) -> {
+                    if (result instanceof Result.Failed<User>(Failure.Rejected(var reason), var basis)) {
+                        SignInFlow.refuse(refusalHint(person, identity, reason.refusal()), origin);
+                    }
+                });
+    }
+
+    /** Updates the account only if the university's data differs, so most sign-ins write no log entry. */
+    private CompletableFuture<Result<User>> updateIfChanged(
+            Call call, Person person, ExternalIdentity identity, User user) {
+        boolean isUpToDate = TypedText.areEquivalent(user.studentId(), person.studentId())
+                && person.role().filter(role -> role != user.role()).isEmpty()
+                && person.group()
+                        .filter(group -> !group.equals(user.details().group()))
+                        .isEmpty()
+                && UniversityUsers.newEmail(person, Optional.of(user)).isEmpty()
+                && UniversityUsers.newAssignment(person, Optional.of(user)).isEmpty();
+        return isUpToDate
+                ? CompletableFuture.completedFuture(Result.ok(user))
+                : accounts.link(call, linkCommand(person, identity, Optional.of(user), ""))
+                        .thenApply(result -> result.map(after -> logDifferences(person, after)));
+    }
+
+    private CompletableFuture<Result<User>> link(
+            Call call, Person person, ExternalIdentity identity, OwnershipProof proof) {
+        return accounts.findByStudentId(call, person.studentId())
+                .thenCompose(result -> result.then(existing -> existing.map(proof::hash)
+                        .orElseGet(() -> OwnershipProof.NONE.hash(null))
+                        .thenCompose(proofResult -> proofResult.then(
+                                hash -> accounts.link(call, linkCommand(person, identity, existing, hash))))))
+                .thenApply(result -> result.map(user -> {
+                    LOG.info(
+                            "event=account-linked user={} studentId={} issuer={}",
+                            user.number(),
+                            user.studentId(),
+                            identity.issuer());
+                    return logDifferences(person, user);
+                }));
+    }
+
+    private static LibraryCommand.LinkPerson linkCommand(
+            Person person, ExternalIdentity identity, Optional<User> existing, String proof) {
+        var reported = UserChange.ofBasicFields(Optional.empty(), person.role(), person.group())
+                .with(ProfileField.EMAIL, UniversityUsers.newEmail(person, existing))
+                .withAssignment(person.assignment());
+        return new LibraryCommand.LinkPerson(identity, person.studentId(), person.name(), reported, proof);
+    }
+
+    /** Logs a warning if the account's role or student ID differs from what the university reports. */
+    private static User logDifferences(Person person, User user) {
+        if (person.role().filter(role -> role != user.role()).isPresent()) {
+            UniversityUsers.logRoleKept(
+                    user,
+                    user.passwordHash().isEmpty() ? UniversityUsers.LAST_ADMINISTRATOR : UniversityUsers.HAS_PASSWORD);
+        }
+        if (!TypedText.areEquivalent(user.studentId(), person.studentId())) {
+            LOG.warn(
+                    "event=student-id-kept user={} studentId={} why=\"another account has {}, the new one\"",
+                    user.number(),
+                    user.studentId(),
+                    person.studentId());
+        }
+        return user;
+    }
+
+    /** Returns a log message that explains the refusal and how an administrator can resolve it. */
+    private static String refusalHint(Person person, ExternalIdentity identity, Refusal reason) {
+        String account = "the account " + person.studentId();
+        return switch (reason) {
+            case LINKED_TO_ANOTHER ->
+                account + " is linked to another person at " + identity.issuer()
+                        + ". If the ID was given again, erase the account or give it another ID;"
+                        + " if it is the same person: bin/dlsms user change " + person.studentId() + " --unlink";
+            case LINK_NEEDS_PASSWORD ->
+                account + " has a password, or rights of staff that the university doesn't confirm:"
+                        + " its owner types the password once, or a code from staff";
+            default -> account + " can't be made: " + reason.text();
+        };
+    }
+}

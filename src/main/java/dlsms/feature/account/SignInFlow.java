@@ -1,0 +1,561 @@
+package dlsms.feature.account;
+
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
+import dlsms.engine.node.Clock;
+import dlsms.engine.node.Deadline;
+import dlsms.integration.auth.AccountProblem;
+import dlsms.integration.auth.AttemptLimiter;
+import dlsms.integration.auth.Authenticators;
+import dlsms.integration.auth.PasswordSignInScope;
+import dlsms.integration.auth.Passwords;
+import dlsms.integration.auth.Person;
+import dlsms.integration.auth.TokenStatus;
+import dlsms.integration.auth.Tokens;
+import dlsms.integration.ldap.DirectoryResult;
+import dlsms.integration.ldap.UniversityDirectory;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import dlsms.service.Sessions;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Issues tokens to people who sign in or register, and throttles password guessing. Thread-safe. */
+public final class SignInFlow {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SignInFlow.class);
+
+    private final Clock clock;
+    private final Access.SignInConfig config;
+    private final Accounts accounts;
+    private final SecondFactors secondFactors;
+    private final UniversityUsers universityUsers;
+    private final Passwords passwords;
+    private final AttemptLimiter attempts;
+    private final Tokens tokens;
+    private final Sessions sessions;
+
+    SignInFlow(
+            Accounts accounts,
+            SecondFactors secondFactors,
+            Passwords passwords,
+            AttemptLimiter attempts,
+            Tokens tokens,
+            Sessions sessions,
+            Access.SignInConfig signIn) {
+        this.clock = accounts.clock();
+        this.config = signIn;
+        this.accounts = accounts;
+        this.secondFactors = secondFactors;
+        this.universityUsers = new UniversityUsers(accounts);
+        this.passwords = passwords;
+        this.attempts = attempts;
+        this.tokens = tokens;
+        this.sessions = sessions;
+    }
+
+    /** A signed-in user and their token. */
+    public record SignedIn(User user, String token) {}
+
+    /**
+     * An authenticated user.
+     *
+     * @param byUniversity whether the university authenticated the user
+     */
+    private record Authenticated(User user, boolean byUniversity) {}
+
+    /** Returns the configured sign-in methods. */
+    public Access.SignInConfig signInMethods() {
+        return config;
+    }
+
+    /**
+     * Signs in a person whom the university has authenticated. The first sign-in creates the account, or links the
+     * account that has the person's ID.
+     *
+     * @param idToken an ID token from the university's account service, or a token from {@code ConfirmationTokens}
+     * @param input the account's password or a code from staff, which some accounts require for linking; otherwise
+     *     empty
+     */
+    public CompletableFuture<Result<SignedIn>> signInAtUniversity(
+            Call call, CallOrigin origin, String idToken, String input, String secondFactorCode) {
+        return tokens.confirmations()
+                .verify(idToken)
+                .map(person -> completeFromDirectory(origin, person))
+                .orElseGet(() -> toConfirmedPerson(origin, idToken))
+                .thenCompose(result -> result.then(person -> universityUsers.findOrCreate(
+                        call,
+                        origin,
+                        person,
+                        account -> checkOwnershipProof(call, origin, account, input)
+                                .thenCompose(proven -> withSecondFactor(call, account, proven, secondFactorCode)))))
+                .thenApply(result -> result.flatMap(user -> issueSession(new Authenticated(user, true), origin)));
+    }
+
+    /** Neither a password nor a one-time code alone links an account that has a second factor. */
+    private CompletableFuture<Result<String>> withSecondFactor(
+            Call call, User account, Result<String> proof, String code) {
+        return proof.then(hash -> hash.isEmpty()
+                ? CompletableFuture.completedFuture(proof)
+                : secondFactors
+                        .check(call, account, new SecondFactors.Input(code, ""))
+                        .thenApply(checked -> checked.map(user -> hash)));
+    }
+
+    /**
+     * Looks up a person in the university's directory if the sign-in service supplied only a name, as Kerberos does.
+     * The person needs the permanent identity from the directory to use an account that is linked to it.
+     */
+    private CompletableFuture<Result<Person>> completeFromDirectory(CallOrigin origin, Person person) {
+        var unchanged = CompletableFuture.completedFuture(Result.ok(person));
+        if (person.identity().isPresent() || config.directory().isEmpty()) {
+            return unchanged;
+        }
+        return config.directory()
+                .get()
+                .find(person.studentId())
+                .thenCompose(answer -> answer instanceof DirectoryResult.InvalidCredentials
+                        ? unchanged
+                        : CompletableFuture.completedFuture(
+                                toConfirmedPerson(answer, origin).map(person::mergeWith)));
+    }
+
+    private CompletableFuture<Result<Person>> toConfirmedPerson(CallOrigin origin, String idToken) {
+        return config.university()
+                .map(service -> service.verifyIdToken(idToken)
+                        .handle((person, error) -> error == null ? Result.ok(person) : invalidIdToken(error, origin)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE,
+                        "id_token",
+                        "there is no account service of the university here"))));
+    }
+
+    /** Checks a password or code and returns its hash. Attempts are throttled like sign-ins. */
+    private CompletableFuture<Result<String>> checkOwnershipProof(
+            Call call, CallOrigin origin, User account, String input) {
+        if (input.isEmpty()) {
+            return LinkedUsers.OwnershipProof.NONE.hash(account);
+        }
+        return switch (attempts.beginSignIn(account.studentId(), origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+            case AttemptLimiter.AllowedAttempt attempt ->
+                (attempt.markCheckStarted() && accounts.isValidCode(account, input)
+                                ? CompletableFuture.completedFuture(Result.ok(account.details()
+                                        .signInCode()
+                                        .orElseThrow()
+                                        .hash()))
+                                : checkPassword(Optional.of(account), input, attempt, call.deadline(clock))
+                                        .thenApply(verified -> verified.map(User::passwordHash)))
+                        .whenComplete((result, error) -> attempt.close())
+                        .whenComplete((result, error) -> logFailure(Optional.of(account), result, origin))
+                        .thenCompose(result -> completeAttempt(attempt, result));
+        };
+    }
+
+    /**
+     * Logs why a sign-in through the university was refused.
+     *
+     * @param reason the reason, as free text from any source
+     */
+    public static void refuse(String reason, CallOrigin origin) {
+        LOG.info("event=login-refused why=\"{}\" {}", String.valueOf(reason).replace('"', '\''), origin);
+    }
+
+    private static Result<Person> invalidIdToken(Throwable error, CallOrigin origin) {
+        refuse(error.getMessage(), origin);
+        return Result.failed(new Failure.Unauthenticated(Failure.CredentialsError.ID_TOKEN_INVALID));
+    }
+
+    /**
+     * Checks that the user may sign in by password. Call only after authentication, so that strangers learn nothing
+     * about the account.
+     */
+    private Result<User> checkPasswordAllowed(User user) {
+        if (MachineAccountIds.isProgram(user.studentId()) && accounts.has(Behaviour.CREDENTIAL_ORIGINS)) {
+            return Result.failed(new Failure.Rejected(Refusal.ACCOUNT_KIND_FIXED.rejected()));
+        }
+        boolean isAllowed = MachineAccountIds.isScreen(user.studentId())
+                || switch (config.passwords()) {
+                    case EVERYBODY, KNOWN -> true;
+                    case STAFF -> user.isPrivileged();
+                    case NOBODY -> false;
+                };
+        return isAllowed ? Result.ok(user) : Result.failed(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
+    }
+
+    public CompletableFuture<Result<SignedIn>> signIn(Call call, CallOrigin origin, String studentId, String password) {
+        return signIn(call, origin, studentId, password, SecondFactors.Input.NONE);
+    }
+
+    CompletableFuture<Result<SignedIn>> signIn(
+            Call call, CallOrigin origin, String studentId, String password, SecondFactors.Input entered) {
+        return authenticate(call, origin, studentId, password)
+                .thenCompose(result -> result.then(known -> known.byUniversity()
+                        ? CompletableFuture.completedFuture(result.flatMap(same -> issueSession(known, origin)))
+                        : secondFactors
+                                .check(call, known.user(), entered)
+                                .thenApply(checked -> checked.flatMap(user -> issuePasswordSession(user, origin)))));
+    }
+
+    /** Checks a password, and returns a secret for an authenticator app. */
+    CompletableFuture<Result<Authenticators.Setup>> beginSecondFactor(
+            Call call, CallOrigin origin, String studentId, String password) {
+        return authenticate(call, origin, studentId, password)
+                .thenCompose(result -> result.then(known -> secondFactors.begin(call, known.user())));
+    }
+
+    CompletableFuture<Result<User>> removeSecondFactor(Call call, UserId user, String code) {
+        return accounts.get(call, user)
+                .thenCompose(result -> result.then(known -> secondFactors.remove(call, known, code)));
+    }
+
+    /** Checks a password, locally or at the university's directory. */
+    private CompletableFuture<Result<Authenticated>> authenticate(
+            Call call, CallOrigin origin, String studentId, String password) {
+        return switch (attempts.beginSignIn(studentId, origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+            case AttemptLimiter.AllowedAttempt attempt -> {
+                Deadline deadline = call.deadline(clock);
+                yield accounts.findByStudentId(call, studentId)
+                        .thenCompose(result -> result.then(user -> (isCheckedLocally(user)
+                                        ? checkPassword(user, password, attempt, deadline)
+                                                .thenApply(verified ->
+                                                        verified.map(each -> new Authenticated(each, false)))
+                                        : authenticateInDirectory(
+                                                call, origin, new EnteredCredentials(studentId, password), attempt))
+                                .whenComplete((checked, error) -> logFailure(user, checked, origin))))
+                        .whenComplete((result, error) -> attempt.close())
+                        .thenCompose(result -> completeAttempt(attempt, result))
+                        .thenApply(result -> result.flatMap(known -> known.byUniversity()
+                                ? Result.ok(known)
+                                : checkPasswordAllowed(known.user()).map(user -> known)));
+            }
+        };
+    }
+
+    /** Creates a student account and signs it in. Screens may always register, because they can only read. */
+    public CompletableFuture<Result<SignedIn>> register(
+            Call call, CallOrigin origin, Accounts.Registration registration) {
+        if (MachineAccountIds.isProgram(
+                registration.studentId())) { // the registrant would inherit the program's rights
+            return CompletableFuture.completedFuture(Result.failed(Failure.Invalid.of(
+                    Failure.InvalidReason.BAD_VALUE,
+                    "student_id",
+                    "only programs have an ID that begins with " + MachineAccountIds.PROGRAM_PREFIX)));
+        }
+        if (config.passwords() != PasswordSignInScope.EVERYBODY
+                && !MachineAccountIds.isScreen(registration.studentId())) {
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.SwitchedOff(Failure.Feature.REGISTRATION)));
+        }
+        return accounts.validate(call, registration).then(ok -> switch (attempts.beginRegistration(origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+            case AttemptLimiter.AllowedAttempt attempt ->
+                accounts.add(call, registration, Role.STUDENT)
+                        .whenComplete((result, error) -> attempt.close())
+                        .thenApply(result -> result.flatMap(user -> {
+                            attempts.recordUse(user.studentId(), origin.address());
+                            return issuePasswordSession(user, origin);
+                        }));
+        });
+    }
+
+    /** Returns whether the caller has entered a password. A wrong one is refused, and throttled like a sign-in. */
+    public CompletableFuture<Result<Boolean>> checkOwnPassword(Call call, CallOrigin origin, String password) {
+        if (password.isEmpty()) {
+            return CompletableFuture.completedFuture(Result.ok(false));
+        }
+        return accounts.get(call, call.actor().user())
+                .thenCompose(result -> result.then(user -> authenticate(call, origin, user.studentId(), password)))
+                .thenApply(result -> result.map(session -> true));
+    }
+
+    /**
+     * Returns whether the account is one of the library's own, with a usable email address. Staff are excluded,
+     * because somebody with fewer rights may have set the address before a promotion. An account without a password
+     * is excluded where the university signs people in, because a password would take it out of the university's hands.
+     */
+    boolean mayResetByEmail(User user) {
+        Profile profile = user.details().profile();
+        return (!user.passwordHash().isEmpty() || !config.hasUniversity() && accounts.has(Behaviour.CREDENTIAL_ORIGINS))
+                && user.details().identities().isEmpty()
+                && !MachineAccountIds.isProgram(user.studentId())
+                && !MachineAccountIds.isScreen(user.studentId())
+                && !profile.get(ProfileField.EMAIL).isEmpty()
+                && !user.isPrivileged()
+                && !user.details().access().emailUntrusted()
+                && profile.bouncedAt().isEmpty()
+                && checkPasswordAllowed(user) instanceof Result.Ok<User>;
+    }
+
+    /** Sets a password with a code from staff or from an email, and signs the user in. */
+    public CompletableFuture<Result<SignedIn>> redeem(
+            Call call, CallOrigin origin, String studentId, String code, String password, String secondFactorCode) {
+        return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
+                .then(ok -> accounts.findByIdOrEmail(call, studentId))
+                .thenCompose(result -> result.then(user -> user.flatMap(each -> validateCode(each, code))
+                        .map(valid -> CompletableFuture.completedFuture(Result.ok(valid)))
+                        .orElseGet(() -> checkRetriedRedemption(
+                                        call, origin, user, new EnteredCredentials(studentId, password))
+                                .thenApply(
+                                        retried -> retried.map(owner -> new Redemption(owner, owner.passwordHash()))))))
+                .thenCompose(result -> result.then(valid -> setPassword(call, valid, password, secondFactorCode)))
+                .thenApply(result -> result.flatMap(user -> {
+                    attempts.resetFailures(user.studentId(), origin.address());
+                    return issuePasswordSession(user, origin);
+                }));
+    }
+
+    /** @param proof as in {@link LibraryCommand.SetPassword} */
+    private record Redemption(User user, String proof) {}
+
+    // A valid code is never throttled. It has 60 random bits, and its owner has often just tried many passwords.
+    private Optional<Redemption> validateCode(User user, String code) {
+        if (accounts.isValidCode(user, code)) {
+            return user.details().signInCode().map(stored -> new Redemption(user, stored.hash()));
+        }
+        return mayResetByEmail(user) && accounts.isValidResetCode(user, code)
+                ? Optional.of(new Redemption(user, LibraryCommand.SetPassword.BY_EMAIL))
+                : Optional.empty();
+    }
+
+    // The password is checked first, so that a refused one doesn't use up a code from the app.
+    private CompletableFuture<Result<User>> setPassword(
+            Call call, Redemption valid, String password, String secondFactorCode) {
+        User user = valid.user();
+        return checkPasswordAllowed(user)
+                .then(isAllowed -> accounts.checkStrength(password, user.studentId()))
+                .thenCompose(result -> result.then(
+                        strong -> secondFactors.check(call, user, new SecondFactors.Input(secondFactorCode, ""))))
+                .thenCompose(result -> result.then(
+                        checked -> accounts.setPassword(call.withActor(user), user, password, valid.proof())));
+    }
+
+    /** Refuses an invalid code, unless this request has already redeemed it. Attempts are throttled like sign-ins. */
+    private CompletableFuture<Result<User>> checkRetriedRedemption(
+            Call call, CallOrigin origin, Optional<User> user, EnteredCredentials input) {
+        return switch (attempts.beginSignIn(input.studentId(), origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+            case AttemptLimiter.AllowedAttempt attempt -> {
+                attempt.markCheckStarted();
+                yield accounts.wasPasswordSetBy(call, user, input.password())
+                        .thenApply(done -> done.flatMap(same -> toResult(user, same, attempt)))
+                        .whenComplete((result, error) -> attempt.close())
+                        .whenComplete((result, error) -> logFailure(user, result, origin))
+                        .thenCompose(result -> completeAttempt(attempt, result));
+            }
+        };
+    }
+
+    /**
+     * Sets a password. The old password is required unless staff set another user's. Attempts are throttled like
+     * sign-ins.
+     */
+    public CompletableFuture<Result<User>> setPassword(
+            Call call, CallOrigin origin, String token, UserId user, String oldPassword, String password) {
+        boolean hasEnded = tokens.verify(token) instanceof TokenStatus.Valid valid && sessions.hasEnded(valid);
+        boolean isByStaff = call.actor().rights().has(Permission.ADMINISTER)
+                && !call.actor().user().equals(user);
+        return accounts.get(call, user)
+                .thenCompose(result -> result.then(known -> isByStaff
+                        ? accounts.setPassword(call, known, password, "")
+                        : hasEnded && known.security().secondFactor().isPresent()
+                                ? acceptOnlyRetry(call, known, password)
+                                : changePassword(call, origin, known, oldPassword, password)));
+    }
+
+    /** With a second factor, an ended session and the old password prove too little for more than a retry. */
+    private CompletableFuture<Result<User>> acceptOnlyRetry(Call call, User known, String password) {
+        return accounts.wasPasswordSetBy(call, Optional.of(known), password)
+                .thenApply(done -> done.flatMap(
+                        same -> same ? Result.ok(known) : unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED)));
+    }
+
+    private CompletableFuture<Result<User>> changePassword(
+            Call call, CallOrigin origin, User known, String oldPassword, String password) {
+        return authenticate(call, origin, known.studentId(), oldPassword)
+                .thenCompose(checked -> isWrongCredentials(checked)
+                        ? accounts.wasPasswordSetBy(call, Optional.of(known), password)
+                                .thenApply(done -> done.flatMap(
+                                        same -> same ? Result.ok(known) : checked.map(Authenticated::user)))
+                        : CompletableFuture.completedFuture(checked.map(Authenticated::user)))
+                .thenCompose(result ->
+                        result.then(user -> accounts.setPassword(call, known, password, user.passwordHash())));
+    }
+
+    /** Exchanges the token of a session that stays signed in for the next one. */
+    CompletableFuture<Result<SignedIn>> renew(Call call, String token) {
+        return checkRenewable(token)
+                .then(valid -> accounts.get(
+                                call.withActor(valid.actor()), valid.actor().user())
+                        .thenApply(result -> result.flatMap(user -> sessions.renew(valid)
+                                .map(next -> Result.ok(new SignedIn(user, next)))
+                                .orElseGet(() -> unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED)))));
+    }
+
+    private Result<TokenStatus.Valid> checkRenewable(String token) {
+        return switch (tokens.verify(token)) {
+            case TokenStatus.Valid valid when valid.isRenewable() -> Result.ok(valid);
+            case TokenStatus.Valid ordinary ->
+                Result.failed(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE,
+                        "renew_token",
+                        "only a session with stay_signed_in can be renewed"));
+            case TokenStatus.Expired expired -> unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED);
+            case TokenStatus.Invalid invalid -> unauthenticated(Failure.CredentialsError.TOKEN_INVALID);
+            case TokenStatus.NoSecret none -> Result.failed(Failure.NO_TOKEN_SECRET);
+        };
+    }
+
+    private static <T> Result<T> unauthenticated(Failure.CredentialsError reason) {
+        return Result.failed(new Failure.Unauthenticated(reason));
+    }
+
+    /** Returns the token's owner and expiry, or empty if the token is not valid. */
+    public Optional<TokenStatus.Valid> verify(String token) {
+        return tokens.verify(token) instanceof TokenStatus.Valid valid && !sessions.hasEnded(valid)
+                ? Optional.of(valid)
+                : Optional.empty();
+    }
+
+    /** Returns whether the password is checked locally rather than by the university's directory. */
+    private boolean isCheckedLocally(Optional<User> user) {
+        return config.directory().isEmpty()
+                || user.filter(known -> !known.passwordHash().isEmpty()).isPresent();
+    }
+
+    /** The credentials entered for a sign-in. */
+    private record EnteredCredentials(String studentId, String password) {
+
+        @Override
+        public String toString() {
+            return "EnteredCredentials()";
+        }
+    }
+
+    /** Signs in through the university's directory. The first sign-in creates the account. */
+    private CompletableFuture<Result<Authenticated>> authenticateInDirectory(
+            Call call, CallOrigin origin, EnteredCredentials input, AttemptLimiter.AllowedAttempt attempt) {
+        if (!attempt.markCheckStarted()) {
+            return CompletableFuture.completedFuture(Result.failed(Failure.PASSWORD_QUEUE_FULL));
+        }
+        return config.directory()
+                .orElseThrow()
+                .authenticate(
+                        new UniversityDirectory.Attempt(input.studentId(), input.password(), attempt.hasPriority()))
+                .thenApply(answer -> toConfirmedPerson(answer, origin))
+                .thenCompose(result -> result.then(person -> universityUsers.findOrCreate(call, origin, person)))
+                .thenApply(result -> result.map(user -> new Authenticated(user, true)));
+    }
+
+    private static Result<Person> toConfirmedPerson(DirectoryResult answer, CallOrigin origin) {
+        return switch (answer) {
+            case DirectoryResult.Authenticated(Person person) -> Result.ok(person);
+            case DirectoryResult.InvalidCredentials wrong ->
+                Result.failed(new Failure.Unauthenticated(Failure.CredentialsError.WRONG));
+            case DirectoryResult.AccountUnusable(AccountProblem fault, String reason) -> {
+                refuse(reason, origin);
+                yield Result.failed(new Failure.UniversityAccount(fault));
+            }
+            case DirectoryResult.Ambiguous(String reason) -> {
+                LOG.warn("event=directory-unclear why=\"{}\"", reason);
+                yield Result.failed(new Failure.Unauthenticated(Failure.CredentialsError.ID_TOKEN_INVALID));
+            }
+            case DirectoryResult.Unavailable(String reason) -> {
+                LOG.warn("event=directory-silent why=\"{}\"", reason);
+                yield Result.failed(new Failure.NotNow("the university's directory does not answer"));
+            }
+            case DirectoryResult.TooManyFailures(Duration retryDelay) -> {
+                refuse("more wrong passwords could lock the university account", origin);
+                yield Result.failed(new Failure.Busy("directoryFailuresMax", retryDelay.toMillis()));
+            }
+            case DirectoryResult.Busy busy -> Result.failed(Failure.PASSWORD_QUEUE_FULL);
+        };
+    }
+
+    private CompletableFuture<Result<User>> checkPassword(
+            Optional<User> user, String password, AttemptLimiter.AllowedAttempt attempt, Deadline deadline) {
+        var lane = attempt.hasPriority() ? Passwords.Lane.FIRST : Passwords.Lane.ANYBODY;
+        return passwords
+                .matches(
+                        lane,
+                        password,
+                        user.map(User::passwordHash).filter(hash -> !hash.isEmpty()),
+                        () -> !deadline.isExpiredOrCancelled(clock) && attempt.markCheckStarted())
+                .map(matching -> matching.thenApply(matches -> toResult(user, matches, attempt)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.PASSWORD_QUEUE_FULL)));
+    }
+
+    private static Result<User> toResult(Optional<User> user, boolean matches, AttemptLimiter.AllowedAttempt attempt) {
+        if (matches) {
+            return Result.ok(user.orElseThrow());
+        }
+        return Result.failed(
+                attempt.isCheckStarted()
+                        ? new Failure.Unauthenticated(Failure.CredentialsError.WRONG)
+                        : Failure.PASSWORD_QUEUE_FULL);
+    }
+
+    private static <T> CompletableFuture<Result<T>> completeAttempt(
+            AttemptLimiter.AllowedAttempt attempt, Result<T> result) {
+        var now = CompletableFuture.completedFuture(result);
+        if (result instanceof Result.Ok<T>) {
+            attempt.recordSuccess();
+            return now;
+        }
+        if (!isWrongCredentials(result) || !attempt.recordFailure()) {
+            return now;
+        }
+        return new CompletableFuture<Result<T>>()
+                .completeOnTimeout(result, AttemptLimiter.FAILURE_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    // Logs a failed sign-in by account number only, because the user may have typed a password into the ID field.
+    private static void logFailure(Optional<User> user, Result<?> checked, CallOrigin origin) {
+        if (isWrongCredentials(checked)) {
+            int id = user.map(each -> each.id().value()).orElse(0);
+            LOG.info("event=login-refused user={} {}", id, origin);
+        }
+    }
+
+    private static <T> boolean isWrongCredentials(Result<T> checked) {
+        return checked instanceof Result.Failed<T>(Failure.Unauthenticated reason, var ignored);
+    }
+
+    private static <T> Result<T> refuse(AttemptLimiter.Refused refused) {
+        return Result.failed(new Failure.Busy(refused.limit().apiName(), refused.retryMillis()));
+    }
+
+    private Result<SignedIn> issuePasswordSession(User user, CallOrigin origin) {
+        return secondFactors.checkRequired(user).flatMap(ok -> issueSession(new Authenticated(user, false), origin));
+    }
+
+    private Result<SignedIn> issueSession(Authenticated known, CallOrigin origin) {
+        User user = known.user();
+        accounts.recordActivity(user);
+        LOG.info(
+                "event=signed-in user={} with={} {}",
+                user.id(),
+                known.byUniversity() ? "university" : "password",
+                origin);
+        return tokens.issueSession(user, known.byUniversity(), config.isStrict() && user.isPrivileged())
+                .map(token -> Result.ok(new SignedIn(user, token)))
+                .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET));
+    }
+}

@@ -1,0 +1,206 @@
+package dlsms.feature.account;
+
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.integration.auth.Person;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds or creates the accounts of people whom the university's account service or directory has authenticated. The
+ * university identifies a person only by an ID, which may coincide with that of somebody else's account here. So a
+ * university sign-in never opens a staff account that has a password, and never grants rights to an account whose
+ * password somebody may know. Thread-safe.
+ */
+final class UniversityUsers {
+
+    /** Log messages that explain why an account keeps its role although the university reports a different role. */
+    static final String HAS_PASSWORD =
+            "has a password, which somebody else may know: an administrator can give the rights";
+
+    static final String LAST_ADMINISTRATOR = "is the last administrator";
+
+    private static final Logger LOG = LoggerFactory.getLogger(UniversityUsers.class);
+
+    private final Accounts accounts;
+    private final LinkedUsers linkedUsers;
+
+    UniversityUsers(Accounts accounts) {
+        this.accounts = accounts;
+        this.linkedUsers = new LinkedUsers(accounts);
+    }
+
+    /** Returns the person's account. It is created at the first sign-in and then updated from the university's data. */
+    CompletableFuture<Result<User>> findOrCreate(Call call, CallOrigin origin, Person person) {
+        return findOrCreate(call, origin, person, LinkedUsers.OwnershipProof.NONE);
+    }
+
+    /**
+     * @param proof checks that the person owns the existing account with their ID; some accounts require this before
+     *     they are linked
+     */
+    CompletableFuture<Result<User>> findOrCreate(
+            Call call, CallOrigin origin, Person reported, LinkedUsers.OwnershipProof proof) {
+        Person person = reported.withAssignment(accounts.canAssignRoles() ? reported.assignment() : Optional.empty());
+        return Inputs.check(
+                        Inputs.required(TextRule.STUDENT_ID, person.studentId()),
+                        Inputs.required(TextRule.NAME, person.name()),
+                        person.group().flatMap(group -> Inputs.text(TextRule.GROUP, group)),
+                        person.identity().flatMap(each -> Inputs.required(TextRule.ISSUER, each.issuer())),
+                        person.identity().flatMap(each -> Inputs.required(TextRule.SUBJECT, each.subject())))
+                .then(ok -> refusalReason(person, Optional.empty())
+                        .map(reason -> refuse(reason, origin))
+                        .orElseGet(() -> person.identity().isPresent() && accounts.canLink()
+                                ? linkedUsers.findOrLink(
+                                        call, origin, person, person.identity().get(), proof)
+                                : findOrCreateByStudentId(call, origin, person)));
+    }
+
+    /** Finds the account by student ID. Used below level 2, and if the university has no permanent identities. */
+    private CompletableFuture<Result<User>> findOrCreateByStudentId(Call call, CallOrigin origin, Person person) {
+        return accounts.findByStudentId(call, person.studentId())
+                .thenCompose(result -> result.then(existing -> refusalReason(person, existing)
+                        .map(reason -> refuse(reason, origin))
+                        .orElseGet(() -> createOrUpdate(call, person, existing))))
+                // Check again, because the account may have been given rights or a password in the meantime.
+                .thenCompose(result -> result.then(user -> refusalReason(person, Optional.of(user))
+                        .map(reason -> refuse(reason, origin))
+                        .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(user)))));
+    }
+
+    /** Returns why a university sign-in must not open the account, or empty if it may. */
+    private static Optional<String> refusalReason(Person person, Optional<User> existing) {
+        if (MachineAccountIds.isProgram(person.studentId()) || MachineAccountIds.isScreen(person.studentId())) {
+            return Optional.of("the account " + person.studentId() + " belongs to a program or a screen");
+        }
+        if (existing.filter(User::isErased).isPresent()) {
+            return Optional.of("the account " + person.studentId() + " is erased");
+        }
+        if (existing.filter(user -> !user.details().identities().isEmpty()).isPresent()) {
+            return Optional.of("the account " + person.studentId() + " is linked to a person at the university,"
+                    + " and this way of signing in doesn't say who that is");
+        }
+        return existing.filter(User::isStaffWithPassword)
+                .map(staff -> "the account " + staff.studentId()
+                        + " has rights of staff and a password: its owner signs in with that,"
+                        + " if --passwords allows it");
+    }
+
+    private static CompletableFuture<Result<User>> refuse(String reason, CallOrigin origin) {
+        SignInFlow.refuse(reason, origin);
+        return CompletableFuture.completedFuture(Result.failed(new Failure.LibraryAccount()));
+    }
+
+    private CompletableFuture<Result<User>> createOrUpdate(Call call, Person person, Optional<User> existing) {
+        // Below level 2, accounts have no email address.
+        Optional<String> email = accounts.canLink() ? newEmail(person, existing) : Optional.empty();
+        return newRole(call, person, existing)
+                .thenCompose(result -> result.then(role -> {
+                    // Keep the name of an existing account, because the library may have set it.
+                    Optional<String> name = existing.isEmpty() ? Optional.of(person.name()) : Optional.empty();
+                    boolean isUpToDate = existing.filter(user ->
+                                    role.filter(next -> next != user.role()).isEmpty()
+                                            && person.group()
+                                                    .filter(group -> !group.equals(
+                                                            user.details().group()))
+                                                    .isEmpty()
+                                            && email.isEmpty()
+                                            && newAssignment(person, existing).isEmpty())
+                            .isPresent();
+                    return isUpToDate
+                            ? CompletableFuture.completedFuture(Result.ok(existing.orElseThrow()))
+                            : put(
+                                            call,
+                                            person.studentId(),
+                                            UserChange.ofBasicFields(name, role, person.group())
+                                                    .with(ProfileField.EMAIL, email)
+                                                    .withAssignment(newAssignment(person, existing)))
+                                    .thenCompose(done -> done.then(after -> role.isPresent()
+                                            ? revertIfUnsafe(
+                                                    call,
+                                                    existing.map(User::role).orElse(Role.STUDENT),
+                                                    after)
+                                            : CompletableFuture.completedFuture(done)));
+                }));
+    }
+
+    /** Returns the email address that the university reports, unless the account already has an address. */
+    static Optional<String> newEmail(Person person, Optional<User> existing) {
+        boolean hasAddress = existing.filter(user ->
+                        !user.details().profile().get(ProfileField.EMAIL).isEmpty())
+                .isPresent();
+        return hasAddress ? Optional.empty() : person.email();
+    }
+
+    /** Returns the staff role that the university reports, unless the account has it already or has a password. */
+    static Optional<Assignment> newAssignment(Person person, Optional<User> existing) {
+        return person.assignment()
+                .filter(next -> existing.stream()
+                        .allMatch(user -> user.passwordHash().isEmpty()
+                                && !next.withBranchesRenamed(TypedText::key)
+                                        .equals(user.assignment().withBranchesRenamed(TypedText::key))));
+    }
+
+    private CompletableFuture<Result<User>> put(Call call, String studentId, UserChange change) {
+        return accounts.createOrUpdate(Call.bySystem("", call.timeout()), studentId, change);
+    }
+
+    /**
+     * Reverts a role change if, concurrently, the account was given a password or the only other administrator lost
+     * that role.
+     */
+    private CompletableFuture<Result<User>> revertIfUnsafe(Call call, Role before, User after) {
+        var ok = CompletableFuture.completedFuture(Result.ok(after));
+        if (after.role() == before) {
+            return ok;
+        }
+        var revert = UserChange.ofBasicFields(Optional.empty(), Optional.of(before), Optional.empty());
+        if (!after.passwordHash().isEmpty()) {
+            return put(call, after.studentId(), revert);
+        }
+        return before != Role.STAFF
+                ? ok
+                : accounts.isLastAdministrator(call, after)
+                        .thenCompose(result -> result.then(last -> last ? put(call, after.studentId(), revert) : ok));
+    }
+
+    /** Returns the account's new role, or empty if it keeps its role. */
+    private CompletableFuture<Result<Optional<Role>>> newRole(Call call, Person person, Optional<User> existing) {
+        var reported = CompletableFuture.completedFuture(Result.ok(person.role()));
+        Optional<Role> before = existing.map(User::role);
+        if (person.role().isEmpty() || person.role().equals(before)) {
+            return reported;
+        }
+        if (existing.filter(user -> !user.passwordHash().isEmpty()).isPresent()) {
+            return keepRole(existing.get(), HAS_PASSWORD);
+        }
+        if (!before.equals(Optional.of(Role.STAFF))) {
+            return reported;
+        }
+        return accounts.isLastAdministrator(call, existing.get())
+                .thenCompose(
+                        result -> result.then(last -> last ? keepRole(existing.get(), LAST_ADMINISTRATOR) : reported));
+    }
+
+    private static CompletableFuture<Result<Optional<Role>>> keepRole(User user, String reason) {
+        logRoleKept(user, reason);
+        return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
+    }
+
+    static void logRoleKept(User user, String reason) {
+        LOG.warn("event=role-kept user={} studentId={} why=\"it {}\"", user.number(), user.studentId(), reason);
+    }
+}

@@ -1,0 +1,67 @@
+package dlsms.feature.cluster;
+
+import dlsms.core.codec.Request;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Finds the log entries that concern an erased person. The log itself keeps their data until it is compacted. */
+final class LogErasureCheck {
+
+    private LogErasureCheck() {}
+
+    /**
+     * Returns a check of whether a request may identify an erased person. May read from disk, which the check doesn't.
+     *
+     * @param pastLookup finds a reservation that has left the state
+     */
+    static Predicate<LibraryState> forRequest(
+            Request request, Function<ReservationId, Optional<Reservation>> pastLookup) {
+        LibraryCommand command = request.command();
+        if (command instanceof LibraryCommand.Register register) {
+            return state -> state.userByStudentId(register.studentId()).isEmpty();
+        }
+        if (command instanceof LibraryCommand.LinkPerson link) {
+            return state -> state.userByStudentId(link.studentId()).isEmpty();
+        }
+        if (command instanceof LibraryCommand.ChangeUser change) {
+            return state -> isErased(state, change.user());
+        }
+        if (command instanceof LibraryCommand.ChooseMessages choose) {
+            return state -> isErased(state, choose.user());
+        }
+        return request.actor().reason().isEmpty() ? state -> false : forReason(command, pastLookup);
+    }
+
+    private static Predicate<LibraryState> forReason(
+            LibraryCommand command, Function<ReservationId, Optional<Reservation>> pastLookup) {
+        if (command instanceof LibraryCommand.ReservationScoped one) {
+            Optional<Reservation> archived = pastLookup.apply(one.reservation());
+            return state -> state.reservation(one.reservation()).or(() -> archived).stream()
+                    .allMatch(found -> isErased(state, found.user()));
+        }
+        if (command instanceof LibraryCommand.Reserve reserve) {
+            return state -> isErased(state, reserve.user());
+        }
+        if (command instanceof LibraryCommand.ReserveAny any) {
+            return state -> isErased(state, any.criteria().user());
+        }
+        if (command instanceof LoanCommand.Lend lend) {
+            return state -> isErased(state, lend.user());
+        }
+        if (command instanceof LoanCommand.LoanScoped one) {
+            return state -> state.loans().loan(one.loan()).stream().allMatch(loan -> isErased(state, loan.user()));
+        }
+        return state -> command instanceof LibraryCommand.EraseUser;
+    }
+
+    private static boolean isErased(LibraryState state, UserId user) {
+        return state.accounts().getOrPlaceholder(user).isErased();
+    }
+}

@@ -1,0 +1,98 @@
+package dlsms.feature.doctor;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dlsms.wire.raft.HealthRecord;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+
+/** Converts findings to and from protobuf, for the API and for other nodes. */
+final class DoctorProtos {
+
+    private DoctorProtos() {}
+
+    static dlsms.wire.v1.Diagnosis diagnosis(Diagnosis diagnosis) {
+        var message = dlsms.wire.v1.Diagnosis.newBuilder();
+        diagnosis
+                .lines()
+                .forEach(line -> message.addFindings(finding(line.finding()).addAllNodes(line.nodes())));
+        return message.build();
+    }
+
+    static byte[] encode(List<Finding> findings) {
+        var message = dlsms.wire.v1.Diagnosis.newBuilder();
+        findings.forEach(each -> message.addFindings(finding(each)));
+        return message.build().toByteArray();
+    }
+
+    /** Decodes a peer's findings. Those with a topic or severity of a later release are kept under a general one. */
+    static List<Finding> decode(byte[] encoded) {
+        return decodeDiagnosis(encoded).lines().stream()
+                .map(Diagnosis.Line::finding)
+                .toList();
+    }
+
+    static byte[] encodeHealth(Health health) {
+        return HealthRecord.newBuilder()
+                .setDiagnosis(diagnosis(health.diagnosis()).toByteString())
+                .setDiagnosedMillis(health.diagnosedAt().toEpochMilli())
+                .addAllReported(health.reportedKeys())
+                .setScheduledMillis(health.scheduledAt().toEpochMilli())
+                .setCanSend(health.canSend())
+                .build()
+                .toByteArray();
+    }
+
+    /** @throws IllegalArgumentException if the bytes are damaged */
+    static Health decodeHealth(byte[] encoded) {
+        try {
+            HealthRecord record = HealthRecord.parseFrom(encoded);
+            return new Health(
+                    decodeDiagnosis(record.getDiagnosis().toByteArray()),
+                    Instant.ofEpochMilli(record.getDiagnosedMillis()),
+                    List.copyOf(record.getReportedList()),
+                    Instant.ofEpochMilli(record.getScheduledMillis()),
+                    record.getCanSend());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private static Diagnosis decodeDiagnosis(byte[] encoded) {
+        try {
+            return new Diagnosis(dlsms.wire.v1.Diagnosis.parseFrom(encoded).getFindingsList().stream()
+                    .map(DoctorProtos::line)
+                    .toList());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private static Diagnosis.Line line(dlsms.wire.v1.Finding message) {
+        var finding = new Finding(
+                parseEnum(message.getTopic(), CheckTopic.NODES),
+                parseEnum(message.getSeverity(), Finding.Severity.WARNING),
+                message.getText());
+        return new Diagnosis.Line(finding, List.copyOf(message.getNodesList()));
+    }
+
+    private static dlsms.wire.v1.Finding.Builder finding(Finding finding) {
+        return dlsms.wire.v1.Finding.newBuilder()
+                .setTopic(wireName(finding.topic()))
+                .setSeverity(wireName(finding.severity()))
+                .setText(finding.text())
+                .setManual(finding.topic().manualPath());
+    }
+
+    static String wireName(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static <E extends Enum<E>> E parseEnum(String word, E fallback) {
+        return EnumSet.allOf(fallback.getDeclaringClass()).stream()
+                .filter(each -> wireName(each).equals(word))
+                .findFirst()
+                .orElse(fallback);
+    }
+}

@@ -1,0 +1,80 @@
+package dlsms.feature.doctor;
+
+import dlsms.threads.Threads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A health check with a time limit. Concurrent callers share one run, so a check that hangs occupies only one thread.
+ * Thread-safe.
+ */
+public final class HealthCheck {
+
+    /** Short enough for a diagnosis of all nodes to finish within the default deadline of a call. */
+    static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    /** Limits the sign-ins at other servers, where a repeated wrong password can lock the account. */
+    private static final Duration REMOTE_RESULT_TTL = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthCheck.class);
+
+    private final CheckTopic topic;
+    private final Callable<List<Finding>> work;
+    private final Duration resultTtl;
+    private final String timeoutText;
+    private Optional<CompletableFuture<List<Finding>>> lastRun = Optional.empty();
+    private volatile long finishedNanos;
+
+    private HealthCheck(CheckTopic topic, Callable<List<Finding>> work, Duration resultTtl, String timeoutText) {
+        this.topic = topic;
+        this.work = work;
+        this.resultTtl = resultTtl;
+        this.timeoutText = timeoutText;
+    }
+
+    /** Creates a check of this node's memory or files. */
+    public static HealthCheck local(CheckTopic topic, Callable<List<Finding>> work) {
+        return new HealthCheck(topic, work, Duration.ZERO, "The check timed out. Check the server's load and disk.");
+    }
+
+    /** Creates a check that contacts another server. */
+    public static HealthCheck remote(CheckTopic topic, String server, Callable<List<Finding>> work) {
+        return new HealthCheck(
+                topic,
+                work,
+                REMOTE_RESULT_TTL,
+                "No answer from " + server + " within " + TIMEOUT.toSeconds()
+                        + " s. Check that it is running and that no firewall blocks it.");
+    }
+
+    /** Creates a check whose result follows from the options. */
+    public static HealthCheck fixed(Finding finding) {
+        return local(finding.topic(), () -> List.of(finding));
+    }
+
+    /** Runs the check on another thread. The future never fails. */
+    synchronized CompletableFuture<List<Finding>> run() {
+        lastRun = lastRun.filter(run -> !run.isDone() || System.nanoTime() - finishedNanos < resultTtl.toNanos())
+                .or(() -> Optional.of(CompletableFuture.supplyAsync(this::findings, Threads.perTask("doctor"))));
+        return lastRun.orElseThrow()
+                .copy()
+                .completeOnTimeout(List.of(topic.problem(timeoutText)), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private List<Finding> findings() {
+        try {
+            return work.call();
+        } catch (Exception e) {
+            LOG.warn("event=health-check-failed topic={}", topic, e);
+            return List.of(topic.problem("The check failed with " + e + ". The node's log has the details."));
+        } finally {
+            finishedNanos = System.nanoTime();
+        }
+    }
+}

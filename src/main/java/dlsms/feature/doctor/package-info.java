@@ -1,0 +1,6 @@
+/**
+ * The health checks of all nodes.
+ *
+ * <p>Start with {@link Doctor}. {@link DailyChecks} runs them once a day and emails new findings.
+ */
+package dlsms.feature.doctor;

@@ -1,0 +1,132 @@
+package dlsms.feature.imports.hours;
+
+import static dlsms.feature.imports.table.SeatTable.AREA;
+import static dlsms.feature.imports.table.SeatTable.BRANCH;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.TextRule;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.OpeningHoursCells;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.WeekdayColumns;
+import java.time.DayOfWeek;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A spreadsheet of weekly opening hours, with a row for each place and a column for each weekday. */
+final class HoursGrid {
+
+    private static final int ROWS_MAX = 5_000;
+
+    private HoursGrid() {}
+
+    static boolean isGrid(SheetFile.Table table) {
+        return !dayColumns(table.columns()).isEmpty();
+    }
+
+    private static List<Column> dayColumns(Collection<String> names) {
+        return WeekdayColumns.ALL.stream()
+                .filter(column -> names.contains(column.name()))
+                .toList();
+    }
+
+    /** Returns whether the line is a heading or footnote in a grid. */
+    static boolean isNote(SheetFile.Line line) {
+        List<Column> days = dayColumns(line.cells().keySet());
+        return !days.isEmpty() && days.stream().map(line::cell).allMatch(String::isEmpty);
+    }
+
+    /** Reads an untitled first column as the branch, and ignores reasons, which weekly hours don't have. */
+    static SheetFile.Table prepare(SheetFile.Table file) {
+        return file.withUntitledFirstColumn(BRANCH)
+                .withColumnRenamed(HoursColumns.REASON, "")
+                .withRemark("read as the hours of every week");
+    }
+
+    /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
+    static List<PlaceHours> readPlaces(SheetFile.Table table, CellReader cells) {
+        List<Column> days = dayColumns(table.columns());
+        Optional<String> refusal = checkLayout(table, days);
+        refusal.ifPresent(cells::reportProblem);
+        return refusal.isPresent()
+                ? List.of()
+                : table.lines().stream()
+                        .filter(line -> !cells.isSkipped(line))
+                        .flatMap(line -> readPlace(line, days, cells).stream())
+                        .toList();
+    }
+
+    private static Optional<String> checkLayout(SheetFile.Table table, List<Column> days) {
+        if (table.lines().size() > ROWS_MAX) {
+            return Optional.of("a grid of opening hours has at most " + ROWS_MAX + " rows");
+        }
+        List<DayOfWeek> covered = days.stream()
+                .flatMap(column -> WeekdayColumns.days(column.name()).stream())
+                .toList();
+        if (Set.copyOf(covered).size() < covered.size()) {
+            return Optional.of("two columns cover the same weekday: ignore one of them");
+        }
+        List<String> allowed = Stream.concat(Stream.of(BRANCH, AREA, HoursZones.ZONE), days.stream())
+                .map(Column::name)
+                .toList();
+        boolean isComplete =
+                covered.size() == DayOfWeek.values().length && table.columns().contains(BRANCH.name());
+        return table.columns().stream()
+                .filter(name -> !allowed.contains(name))
+                .findFirst()
+                .map(name ->
+                        "a grid of weekdays can't have a column '" + name + "': map it to something else, or ignore it")
+                .or(() -> checkUnknownColumns(table, isComplete));
+    }
+
+    /** Refuses an unknown column that has opening times, or that could be the missing branch or weekday. */
+    private static Optional<String> checkUnknownColumns(SheetFile.Table table, boolean isComplete) {
+        return table.lines().stream()
+                .flatMap(line -> line.unknownCells().entrySet().stream())
+                .filter(other -> !isComplete
+                        || OpeningHoursCells.parse(other.getValue(), "") instanceof OpeningHoursCells.Parsed)
+                .findFirst()
+                .map(other -> "'" + other.getKey() + "' may hold places or opening hours: map it, delete it, or use a"
+                        + " column for each weekday");
+    }
+
+    private static Optional<PlaceHours> readPlace(SheetFile.Line line, List<Column> days, CellReader cells) {
+        ImportJob.checkCancelled();
+        int problemsBefore = cells.problemCount();
+        String area = cells.text(line, AREA, TextRule.AREA).orElse("");
+        boolean isForAll = area.isEmpty() && !line.cells().containsKey(BRANCH.name());
+        String branch = isForAll ? "" : cells.required(line, BRANCH, TextRule.BRANCH);
+        cells.requireUnique(line, area.isEmpty() ? BRANCH : AREA, branch + "/" + area);
+        var week = new TreeMap<DayOfWeek, DayRows>();
+        for (Column column : days) {
+            var rows = new DayRows();
+            rows.add(new DayRows.Row(line.row(), 1, readSpans(line, column, cells), true, ""));
+            WeekdayColumns.days(column.name()).forEach(day -> week.put(day, rows));
+        }
+        return cells.problemCount() > problemsBefore
+                ? Optional.empty()
+                : Optional.of(new PlaceHours(line.row(), new Scope(branch, area), week, new TreeMap<>()));
+    }
+
+    private static List<OpenSpan> readSpans(SheetFile.Line line, Column column, CellReader cells) {
+        OpeningHoursCells.ParseResult read = OpeningHoursCells.parse(line.cell(column), "");
+        if (read instanceof OpeningHoursCells.Parsed open && open.isExplicit()) {
+            return open.spans();
+        }
+        // An empty cell doesn't close the day, because it may be part of a merged cell.
+        cells.reportProblem(
+                line,
+                column,
+                read instanceof OpeningHoursCells.Invalid unclear
+                        ? unclear.message()
+                        : "the cell is empty: write the opening times, or closed");
+        return List.of();
+    }
+}

@@ -1,0 +1,190 @@
+package dlsms.feature.imports.hours;
+
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.rules.Decision;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ChangeList;
+import dlsms.feature.imports.table.DisplacedCounter;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportProgress;
+import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.TableSource;
+import dlsms.feature.imports.table.Upload;
+import dlsms.integration.sheet.OpeningHoursCells;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.integration.sheet.WeekdayColumns;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Imports and exports opening hours and closures. An import validates the whole spreadsheet, and then sets the hours
+ * place by place. Thread-safe.
+ */
+public final class HoursImports {
+
+    private final Gateway gateway;
+    private final ImportQueue queue;
+
+    public HoursImports(Gateway gateway, ImportQueue queue) {
+        this.queue = queue;
+        this.gateway = gateway;
+    }
+
+    /**
+     * The options of an import.
+     *
+     * @param validateOnly whether to validate only, without changing anything
+     * @param cancelReservations whether to cancel reservations at times that would be closed; otherwise such
+     *     reservations block the import
+     */
+    public record Options(boolean validateOnly, boolean cancelReservations) {}
+
+    /** Imports the file, unless it contains an error that may not be skipped. */
+    public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
+        var source =
+                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote, HoursImports::withNightRemark);
+        return queue.submit(
+                call,
+                source.kind(),
+                upload,
+                List.of(options),
+                options.validateOnly(),
+                job -> source.runImport(job, table -> importFile(job, table, options)));
+    }
+
+    /** Names the rows that may lack a "pm". They are no errors, because libraries do open from 08:00 to 2:00. */
+    private static SheetFile.Table withNightRemark(SheetFile.Table table) {
+        List<Integer> rows = table.lines().stream()
+                .filter(line -> OpeningHoursCells.mayEndInAfternoon(
+                                line.cell(HoursColumns.OPENS), line.cell(HoursColumns.CLOSES))
+                        || WeekdayColumns.ALL.stream()
+                                .anyMatch(day -> OpeningHoursCells.mayEndInAfternoon(line.cell(day), "")))
+                .map(SheetFile.Line::row)
+                .toList();
+        return rows.isEmpty()
+                ? table
+                : table.withRemark("open from the morning until after midnight in " + SheetFile.formatRows(rows)
+                        + " (for the afternoon, write times such as 17:00)");
+    }
+
+    /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
+    private ImportReport importFile(ImportJob job, SheetFile.Table file, Options options) {
+        var cells = job.newCellReader(Calendars.NONE);
+        boolean isGrid = HoursGrid.isGrid(file);
+        SheetFile.Table table = isGrid ? HoursGrid.prepare(file) : file;
+        List<PlaceHours> hours = isGrid ? HoursGrid.readPlaces(table, cells) : HoursTable.places(table, job, cells);
+        if (job.skipped().canSkipMore()) { // a place with some of its rows would be checked with the wrong hours
+            return new ChangeList().report(table, cells);
+        }
+        List<PlaceHours> places =
+                cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
+        HoursTable.reportUntitledPlace(table, job, cells);
+        int problemsBefore = cells.problemCount();
+        var displaced = new DisplacedCounter();
+        List<PlaceChange> changes = places.stream()
+                .flatMap(place -> preview(job, place, options, cells, displaced).stream())
+                .toList();
+        groupRefusedPlaces(job, table, cells);
+        int added = (int) changes.stream()
+                .filter(each -> each.kind() == ImportReport.Kind.ADDED)
+                .count();
+        int unchanged = places.size() - changes.size() - (cells.problemCount() - problemsBefore);
+        ImportReport report = ImportReport.ofPreview(
+                        table.format(),
+                        table.ignoredTitles(),
+                        changes.stream()
+                                .limit(ImportReport.LISTED_MAX)
+                                .map(PlaceChange::toReportChange)
+                                .toList(),
+                        new ImportReport.Counts(added, changes.size() - added, unchanged, 0, cells.problemCount()),
+                        cells.problems())
+                .with(displaced.counts());
+        if (options.validateOnly() || !report.isValid()) {
+            return report;
+        }
+        for (int index = 0; index < changes.size(); index++) {
+            job.reportProgress(ImportProgress.Step.WRITING, index, changes.size());
+            LibraryCommand command = changes.get(index).command();
+            job.write(command, command.toString());
+        }
+        return report.done(List.of());
+    }
+
+    /** Lets all rows of a place be skipped if its hours or its time zone are refused. */
+    private static void groupRefusedPlaces(ImportJob job, SheetFile.Table table, CellReader cells) {
+        Set<Scope> refused = table.lines().stream()
+                .filter(line -> job.skipped().hasProblem(line.row()))
+                .map(PlaceRowGroups::placeOf)
+                .collect(Collectors.toSet());
+        for (SheetFile.Line line : table.lines()) {
+            Scope place = PlaceRowGroups.placeOf(line);
+            if (refused.contains(place) && !cells.isSkipped(line)) {
+                cells.addToGroup(line, place.toString());
+            }
+        }
+    }
+
+    private record PlaceChange(PlaceHours place, ImportReport.Kind kind, LibraryCommand command) {
+
+        ImportReport.Change toReportChange() {
+            return new ImportReport.Change(place.row(), kind, title(place), place.text());
+        }
+    }
+
+    /** Returns the change of a place's hours, or empty if they stay the same or a problem was reported. */
+    private static Optional<PlaceChange> preview(
+            ImportJob job, PlaceHours place, Options options, CellReader cells, DisplacedCounter displaced) {
+        Optional<OpeningHours> stored =
+                job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
+        LibraryCommand command = place.command(stored, options.cancelReservations());
+        Decision decision = job.decide(command);
+        Outcome outcome = decision.outcome();
+        if (place.closesByEmptyCells(stored)) {
+            cells.reportProblem(
+                    place.row(), "opens", "it would be closed on all days of the week: write closed, if that is meant");
+        } else if (outcome instanceof Outcome.Rejected rejected) {
+            boolean isUnknown =
+                    job.read(state -> state.places().find(place.scope()).isEmpty());
+            cells.reportProblem(
+                    place.row(),
+                    "",
+                    rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : ""));
+        } else if (outcome instanceof Outcome.Changed changed && !stored.equals(Optional.of(changed.record()))) {
+            displaced.add(job, decision);
+            return Optional.of(new PlaceChange(
+                    place, stored.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
+        }
+        return Optional.empty();
+    }
+
+    private static String title(PlaceHours place) {
+        String area = place.scope().area();
+        return place.scope().branch().isEmpty()
+                ? "all seats"
+                : place.scope().branch() + (area.isEmpty() ? "" : ", " + area);
+    }
+
+    /**
+     * Exports all opening hours as a spreadsheet.
+     *
+     * @param excel true for an Excel workbook, false for CSV
+     */
+    public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
+        return gateway.read(call, state -> List.copyOf(state.calendars().all()))
+                .thenCompose(result -> result.then(all -> gateway.runAsync(
+                        () -> new Result.Ok<>(SheetWriter.write(HoursTable.rows(all), excel), result.basis()))));
+    }
+}

@@ -1,0 +1,379 @@
+package dlsms.feature.imports.hours;
+
+import static dlsms.feature.imports.hours.HoursColumns.CLOSES;
+import static dlsms.feature.imports.hours.HoursColumns.DATE;
+import static dlsms.feature.imports.hours.HoursColumns.DAY;
+import static dlsms.feature.imports.hours.HoursColumns.LAST_DAY;
+import static dlsms.feature.imports.hours.HoursColumns.OPENS;
+import static dlsms.feature.imports.hours.HoursColumns.REASON;
+import static dlsms.feature.imports.hours.HoursColumns.WEEKDAY;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.OpeningHoursCells;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.TimeCells;
+import dlsms.integration.sheet.WeekdayColumns;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A spreadsheet of opening hours. Each row is an opening period on a weekday or on a date. */
+final class HoursTable {
+
+    static final SheetReader READER = new SheetReader(
+            Stream.concat(
+                            Stream.of(
+                                    SeatTable.BRANCH,
+                                    SeatTable.AREA,
+                                    DATE,
+                                    LAST_DAY,
+                                    DAY,
+                                    WEEKDAY,
+                                    OPENS,
+                                    CLOSES,
+                                    REASON,
+                                    HoursZones.ZONE),
+                            WeekdayColumns.ALL.stream())
+                    .toList(),
+            DAY,
+            DATE,
+            WEEKDAY);
+
+    private static final Pattern MAYBE_TIME =
+            Pattern.compile("[0-9]|\\b(?:open|offen|geöffnet)\\b|开放|开馆", Pattern.CASE_INSENSITIVE);
+
+    /** The maximum number of days that one row may cover. */
+    private static final int PERIOD_DAYS_MAX = 366;
+
+    private static final int ROWS_MAX = 40_000;
+
+    /** The maximum number of days in all rows together, because each day of a period takes memory. */
+    private static final int DAYS_MAX = 100_000;
+
+    private final SheetFile.Table table;
+    private final CellReader cells;
+    private final PlaceRowGroups groups;
+    private final DateCells.Order order;
+    private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
+    private final Map<Integer, PlaceHours> precedingPlaces =
+            new HashMap<>(); // preceding place, keyed by first row number
+    private Optional<PlaceHours> previousPlace = Optional.empty();
+    private int dayCount;
+
+    private HoursTable(SheetFile.Table table, ImportJob job, CellReader cells) {
+        this.groups = new PlaceRowGroups(job);
+        this.table = table;
+        this.cells = cells;
+        this.order = DateCells.inferOrder(table.lines().stream()
+                .flatMap(line -> Stream.of(DATE, DAY, WEEKDAY, LAST_DAY).map(line::cell))
+                .toList());
+    }
+
+    /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
+    static List<PlaceHours> places(SheetFile.Table table, ImportJob job, CellReader cells) {
+        if (table.lines().size() > ROWS_MAX) {
+            cells.reportProblem("a table of opening hours has at most " + ROWS_MAX + " rows");
+            return List.of();
+        }
+        var parser = new HoursTable(table.withoutRows(HoursZones::hasOnlyZone), job, cells);
+        Optional<String> noTimes = parser.checkTimeColumns();
+        if (noTimes.isPresent()) {
+            cells.reportProblem(noTimes.get());
+            return List.of();
+        }
+        for (SheetFile.Line line : parser.table.lines()) {
+            ImportJob.checkCancelled();
+            if (!cells.isSkipped(line)) {
+                parser.readRow(line);
+            }
+            if (parser.dayCount > DAYS_MAX) {
+                cells.reportProblem("the rows cover more than " + DAYS_MAX + " days together, which is the limit");
+                return List.of();
+            }
+        }
+        parser.findContinuationRows()
+                .ifPresent(place -> cells.reportProblem(
+                        new SheetFile.Line(place.row(), Map.of(), Map.of()),
+                        SeatTable.BRANCH,
+                        "is this the library of the row above? Write it in each row:"
+                                + " without one, a row is for all libraries"));
+        parser.groups.groupRows();
+        return List.copyOf(parser.places.values());
+    }
+
+    /** Detects rows without a branch that seem to continue the week of the row above, as happens with merged cells. */
+    private Optional<PlaceHours> findContinuationRows() {
+        return Optional.ofNullable(places.get(Scope.ALL))
+                .filter(all -> !all.week().isEmpty())
+                .filter(all -> precedingPlaces.containsKey(all.row()))
+                .filter(all -> !precedingPlaces.get(all.row()).week().isEmpty()
+                        && Collections.disjoint(
+                                precedingPlaces.get(all.row()).week().keySet(),
+                                all.week().keySet()));
+    }
+
+    private boolean hasTimes() {
+        return table.columns().contains(OPENS.name()) || table.columns().contains(CLOSES.name());
+    }
+
+    /**
+     * Returns an error message if the time columns are missing. Closure tables (only dates and reasons) need no time
+     * columns.
+     */
+    private Optional<String> checkTimeColumns() {
+        if (hasTimes()) {
+            return Optional.empty();
+        }
+        Optional<String> unknown = table.lines().stream()
+                .flatMap(line -> line.unknownCells().entrySet().stream())
+                .filter(other -> MAYBE_TIME.matcher(other.getValue()).find())
+                .map(Map.Entry::getKey)
+                .findFirst();
+        boolean hasWeekdays =
+                table.lines().stream().anyMatch(line -> dateCells(line).isEmpty());
+        return unknown.isEmpty() && !hasWeekdays
+                ? Optional.empty()
+                : Optional.of("no column has a title for times of opening, such as opens and closes"
+                        + unknown.map(title -> ". What is '" + title + "'?").orElse(""));
+    }
+
+    /** Returns the row's cells that hold dates rather than weekdays. */
+    private static List<String> dateCells(SheetFile.Line line) {
+        return Stream.of(DATE, DAY, WEEKDAY)
+                .map(line::cell)
+                .filter(cell -> !cell.isEmpty() && TimeCells.parseWeekdays(cell).isEmpty())
+                .toList();
+    }
+
+    /** Reports a branch or area in an unrecognized column, because the row would then apply to too many seats. */
+    static void reportUntitledPlace(SheetFile.Table table, ImportJob job, CellReader cells) {
+        Set<String> areas = table.columns().contains(SeatTable.AREA.name())
+                ? Set.of()
+                : job.read(state -> List.copyOf(state.seats())).stream()
+                        .map(seat -> TypedText.key(seat.area()))
+                        .collect(Collectors.toSet());
+        table.lines().stream()
+                .limit(ROWS_MAX)
+                .filter(line -> !line.unknownCells().isEmpty())
+                .flatMap(line -> (line.cell(SeatTable.BRANCH).isEmpty()
+                                ? job.read(state -> untitledPlace(line, state.places()::hasBranch))
+                                : untitledPlace(line, text -> areas.contains(TypedText.key(text))))
+                        .stream())
+                .findFirst()
+                .ifPresent(found -> cells.reportProblem(found.row(), found.column(), found.text()));
+    }
+
+    private static Optional<ImportReport.Problem> untitledPlace(SheetFile.Line line, Predicate<String> isPlace) {
+        return line.unknownCells().entrySet().stream()
+                .filter(other -> isPlace.test(other.getValue()))
+                .map(other -> new ImportReport.Problem(
+                        line.row(),
+                        other.getKey(),
+                        "'" + other.getValue() + "' is a place, but nobody knows the column '" + other.getKey()
+                                + "': is it branch or area?"))
+                .findFirst();
+    }
+
+    private void readRow(SheetFile.Line line) {
+        var scope = new Scope(
+                cells.text(line, SeatTable.BRANCH, TextRule.BRANCH).orElse(""),
+                cells.text(line, SeatTable.AREA, TextRule.AREA).orElse(""));
+        if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
+            cells.reportProblem(line, SeatTable.BRANCH, "an area needs its branch");
+        }
+        Optional<OpeningHoursCells.Parsed> open = readOpeningTimes(line);
+        Set<DayOfWeek> weekdays = weekdays(line);
+        Optional<DateCells.Period> period = period(line);
+        String reason = cells.text(line, REASON, TextRule.REASON).orElse("");
+        PlaceHours place = places.computeIfAbsent(
+                PlaceRowGroups.key(scope), any -> new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+        if (place.row() == line.row()) {
+            previousPlace.ifPresent(other -> precedingPlaces.put(line.row(), other));
+        }
+        previousPlace = Optional.of(place);
+        boolean isClosed = open.isPresent() && open.get().spans().isEmpty();
+        groups.add(
+                line,
+                () -> period.map(range -> dateUnits(range, weekdays, isClosed)).orElseGet(() -> weekUnits(line)));
+        if (open.isEmpty()) {
+            return;
+        }
+        if (period.isPresent()) {
+            List<LocalDate> dates = dates(line, period.get(), weekdays, isClosed);
+            dates.forEach(date -> add(line, place.special(), date, row(line, dates.size(), open.get(), reason)));
+        } else {
+            weekdays.forEach(day -> add(line, place.week(), day, row(line, weekdays.size(), open.get(), "")));
+        }
+    }
+
+    /** Returns the dates that the row may be for. Each date is replaced as a whole. */
+    private static Stream<String> dateUnits(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+        boolean isEveryDay = weekdays.isEmpty() || hasAmbiguousWeekday(period, weekdays, isClosed);
+        return Stream.iterate(period.first(), date -> !date.isAfter(period.last()), date -> date.plusDays(1))
+                .limit(PERIOD_DAYS_MAX + 1)
+                .filter(date -> isEveryDay || weekdays.contains(date.getDayOfWeek()))
+                .map(LocalDate::toString);
+    }
+
+    /** A week is replaced as a whole. An unreadable day without digits may be a weekday. */
+    private static Stream<String> weekUnits(SheetFile.Line line) {
+        boolean isDate = dateCells(line).stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
+        return isDate ? Stream.empty() : Stream.of("week");
+    }
+
+    private static DayRows.Row row(SheetFile.Line line, int days, OpeningHoursCells.Parsed open, String reason) {
+        return new DayRows.Row(line.row(), days, open.spans(), open.isExplicit(), reason);
+    }
+
+    private <D> void add(SheetFile.Line line, SortedMap<D, DayRows> days, D day, DayRows.Row row) {
+        DayRows rows = days.computeIfAbsent(day, any -> new DayRows());
+        rows.add(row);
+        dayCount += 1;
+        rows.contradiction().ifPresent(text -> cells.reportProblem(line, OPENS, text));
+    }
+
+    private static Set<DayOfWeek> weekdays(SheetFile.Line line) {
+        return Stream.of(DAY, WEEKDAY, DATE)
+                .flatMap(column -> TimeCells.parseWeekdays(line.cell(column)).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the row's date range, or empty if the row is for weekdays or is invalid. */
+    private Optional<DateCells.Period> period(SheetFile.Line line) {
+        List<String> texts = dateCells(line);
+        if (texts.isEmpty()) {
+            if (weekdays(line).isEmpty() || !line.cell(LAST_DAY).isEmpty()) {
+                cells.reportProblem(line, DAY, "there is no weekday and no date, such as 2026-12-24");
+            }
+            return Optional.empty();
+        }
+        String last = line.cell(LAST_DAY);
+        String text = last.isEmpty() ? texts.getFirst() : texts.getFirst() + " - " + last;
+        Optional<DateCells.Period> period = texts.size() > 1 ? Optional.empty() : DateCells.parsePeriod(text, order);
+        if (period.isEmpty()) {
+            String invalid = texts.stream()
+                    .filter(cell -> DateCells.parsePeriod(cell, order).isEmpty())
+                    .findFirst()
+                    .orElse(text);
+            cells.reportProblem(line, DAY, DateCells.errorMessage(invalid));
+        }
+        return period;
+    }
+
+    private List<LocalDate> dates(
+            SheetFile.Line line, DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+        LocalDate first = period.first();
+        if (first.plusDays(PERIOD_DAYS_MAX).isBefore(period.last())) {
+            cells.reportProblem(line, DAY, "a period has at most " + PERIOD_DAYS_MAX + " days");
+            return List.of();
+        }
+        if (hasAmbiguousWeekday(period, weekdays, isClosed)) {
+            String name = first.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+            cells.reportProblem(
+                    line,
+                    DAY,
+                    first.equals(period.last())
+                            ? first + " is a " + name
+                            : "is it closed on each day, or on each " + name
+                                    + "? Leave the weekday out, or write the dates");
+            return List.of();
+        }
+        return first.datesUntil(period.last().plusDays(1))
+                .filter(date -> weekdays.isEmpty() || weekdays.contains(date.getDayOfWeek()))
+                .toList();
+    }
+
+    /** Returns whether the weekday contradicts a single date, or may only name the first day of a closure. */
+    private static boolean hasAmbiguousWeekday(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+        boolean isOneDay = period.first().equals(period.last());
+        boolean startsOnWeekday = weekdays.contains(period.first().getDayOfWeek());
+        return !weekdays.isEmpty()
+                && (isOneDay ? !startsOnWeekday : startsOnWeekday && isClosed && weekdays.size() == 1);
+    }
+
+    /** Returns the row's opening times, or reports a problem and returns empty. */
+    private Optional<OpeningHoursCells.Parsed> readOpeningTimes(SheetFile.Line line) {
+        return switch (OpeningHoursCells.parse(line.cell(OPENS), line.cell(CLOSES))) {
+            case OpeningHoursCells.Invalid(boolean isEnd, String why) -> {
+                cells.reportProblem(line, isEnd ? CLOSES : OPENS, why);
+                yield Optional.empty();
+            }
+            case OpeningHoursCells.Parsed open -> {
+                Optional<String> problem = open.isExplicit() ? Optional.empty() : ImpliedOpeningCheck.check(line);
+                problem.ifPresent(text -> cells.reportProblem(line, OPENS, text));
+                yield problem.isPresent() ? Optional.empty() : Optional.of(open);
+            }
+        };
+    }
+
+    /** Returns all opening hours as rows that can be imported again. */
+    static List<List<String>> rows(List<OpeningHours> all) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                SeatTable.BRANCH.name(),
+                SeatTable.AREA.name(),
+                DAY.name(),
+                OPENS.name(),
+                CLOSES.name(),
+                REASON.name(),
+                HoursZones.ZONE.name()));
+        for (OpeningHours stored : all) {
+            stored.zone()
+                    .ifPresent(zone -> rows.add(
+                            List.of(stored.scope().branch(), stored.scope().area(), "", "", "", "", zone.zone())));
+            if (!stored.hours().week().isEmpty()) {
+                for (DayOfWeek day : DayOfWeek.values()) {
+                    add(
+                            rows,
+                            stored.scope(),
+                            day.name(),
+                            new SpecialDay(stored.hours().week().getOrDefault(day, List.of()), ""));
+                }
+            }
+            stored.hours().special().forEach((date, day) -> add(rows, stored.scope(), date.toString(), day));
+        }
+        return rows;
+    }
+
+    private static void add(List<List<String>> rows, Scope scope, String day, SpecialDay open) {
+        if (open.open().isEmpty()) {
+            rows.add(List.of(scope.branch(), scope.area(), day, "closed", "", open.reason(), ""));
+        }
+        open.open()
+                .forEach(span -> rows.add(List.of(
+                        scope.branch(),
+                        scope.area(),
+                        day,
+                        ClockTime.format(span.from()),
+                        ClockTime.format(span.until()),
+                        open.reason(),
+                        "")));
+    }
+}

@@ -1,0 +1,69 @@
+package dlsms.feature.imports.hours;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.Scope;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.settings.TimeZones;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetFile;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The time zones in a table of opening hours. A row may name a zone beside its hours, or only a zone. */
+final class HoursZones {
+
+    static final Column ZONE = Column.of("time_zone", "Zeitzone", "时区").ignoredIfAmbiguous();
+
+    private static final Set<String> ZONE_ROW_COLUMNS =
+            Set.of(SeatTable.BRANCH.name(), SeatTable.AREA.name(), ZONE.name());
+
+    private HoursZones() {}
+
+    /** Returns whether the row has only a place and its zone. */
+    static boolean hasOnlyZone(SheetFile.Line line) {
+        return !line.cell(ZONE).isEmpty()
+                && line.cells().entrySet().stream()
+                        .allMatch(cell -> cell.getValue().isEmpty() || ZONE_ROW_COLUMNS.contains(cell.getKey()));
+    }
+
+    /** Adds the table's zones to the places, and adds the places that have only a zone. */
+    static List<PlaceHours> addTo(List<PlaceHours> hours, SheetFile.Table table, Instant now, CellReader cells) {
+        SortedMap<Scope, PlaceHours> places = new TreeMap<>();
+        hours.forEach(place -> places.put(PlaceRowGroups.key(place.scope()), place));
+        Map<String, Optional<ZoneOffsets>> zones = new HashMap<>();
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            String name = line.cell(ZONE);
+            if (name.isEmpty() || cells.isSkipped(line)) {
+                continue;
+            }
+            var scope = new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA));
+            PlaceHours place = places.getOrDefault(
+                    PlaceRowGroups.key(scope), new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+            Optional<ZoneOffsets> zone =
+                    zones.computeIfAbsent(name.toLowerCase(Locale.ROOT), typed -> TimeZones.offsetTable(typed, now));
+            if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
+                cells.reportProblem(line, SeatTable.BRANCH, "an area needs its branch");
+            } else if (zone.isEmpty()) {
+                cells.reportProblem(line, ZONE, "'" + name + "' is not a time zone, such as Europe/Berlin");
+            } else if (place.zone().isPresent() && !place.zone().equals(zone)) {
+                cells.reportProblem(line, ZONE, "an earlier row gives this place another time zone");
+            } else {
+                places.put(
+                        PlaceRowGroups.key(scope),
+                        new PlaceHours(place.row(), place.scope(), place.week(), place.special(), zone));
+            }
+        }
+        return List.copyOf(places.values());
+    }
+}

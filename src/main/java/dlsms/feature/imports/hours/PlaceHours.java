@@ -1,0 +1,107 @@
+package dlsms.feature.imports.hours;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The opening hours of one place in a table.
+ *
+ * @param row the number of the place's first row
+ * @param week the rows for each weekday; empty to leave the weekly hours unchanged
+ * @param zone empty to leave the time zone unchanged
+ */
+record PlaceHours(
+        int row,
+        Scope scope,
+        SortedMap<DayOfWeek, DayRows> week,
+        SortedMap<LocalDate, DayRows> special,
+        Optional<ZoneOffsets> zone) {
+
+    /** The maximum number of days that a report lists for one place. */
+    private static final int DAYS_SHOWN_MAX = 20;
+
+    PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, SortedMap<LocalDate, DayRows> special) {
+        this(row, scope, week, special, Optional.empty());
+    }
+
+    LibraryCommand.SetOpeningHours command(Optional<OpeningHours> before, boolean cancelReservations) {
+        var days = new TreeMap<LocalDate, SpecialDay>();
+        special.forEach((date, rows) -> days.put(date, new SpecialDay(rows.openSpans(), rows.reason())));
+        return new LibraryCommand.SetOpeningHours(
+                scope,
+                week.isEmpty() && zone.isEmpty() ? Optional.empty() : Optional.of(regularHours(before)),
+                days,
+                new TreeSet<>(),
+                cancelReservations);
+    }
+
+    /** A zone that stays the same keeps its stored offsets. */
+    private LibraryCommand.UsualHours regularHours(Optional<OpeningHours> before) {
+        return new LibraryCommand.UsualHours(
+                before.flatMap(OpeningHours::zone)
+                        .filter(old ->
+                                zone.stream().allMatch(named -> named.zone().equals(old.zone())))
+                        .or(() -> zone),
+                before.isPresent() && week.isEmpty() ? before.get().hours().week() : openDays());
+    }
+
+    /**
+     * Returns the open weekdays' hours. A fully closed week keeps its closed days, because an empty week means
+     * "inherit".
+     */
+    private SortedMap<DayOfWeek, List<OpenSpan>> openDays() {
+        var all = new TreeMap<DayOfWeek, List<OpenSpan>>();
+        week.forEach((day, rows) -> all.put(day, rows.openSpans()));
+        var open = new TreeMap<>(all);
+        open.values().removeIf(List::isEmpty);
+        return open.isEmpty() ? all : open;
+    }
+
+    /** Returns whether the place would become closed all week merely because its time cells are empty. */
+    boolean closesByEmptyCells(Optional<OpeningHours> before) {
+        boolean isClosed = before.map(stored -> stored.hours().week())
+                .filter(days -> !days.isEmpty() && days.values().stream().allMatch(List::isEmpty))
+                .isPresent();
+        return !isClosed && !week.isEmpty() && week.values().stream().noneMatch(DayRows::isExplicit);
+    }
+
+    /** Returns the hours as they were parsed, for staff to check. */
+    String text() {
+        List<String> days = new ArrayList<>();
+        zone.ifPresent(named -> days.add("time zone " + named.zone()));
+        if (!week.isEmpty()) {
+            for (DayOfWeek day : DayOfWeek.values()) { // weekdays without a row are closed
+                List<OpenSpan> open = week.containsKey(day) ? week.get(day).openSpans() : List.of();
+                days.add(day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH) + " " + text(open));
+            }
+        }
+        special.forEach((date, rows) -> days.add(date + " " + text(rows.openSpans())));
+        int more = days.size() - DAYS_SHOWN_MAX;
+        return days.stream().limit(DAYS_SHOWN_MAX).collect(Collectors.joining(", "))
+                + (more > 0 ? ", and " + more + " more" : "");
+    }
+
+    private static String text(List<OpenSpan> open) {
+        return open.isEmpty()
+                ? "closed"
+                : open.stream()
+                        .map(span -> ClockTime.format(span.from()) + "-" + ClockTime.format(span.until()))
+                        .collect(Collectors.joining(" "));
+    }
+}

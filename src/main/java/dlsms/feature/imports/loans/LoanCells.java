@@ -1,0 +1,151 @@
+package dlsms.feature.imports.loans;
+
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.User;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.people.RowUserResolver;
+import dlsms.feature.imports.people.UserSeatResolver;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.DayRangeCells;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.PeopleColumns;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.service.LoanPeriods;
+import dlsms.service.Problem;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the loan in a row, and finds the stored loan that it corrects. Not thread-safe. */
+final class LoanCells {
+
+    private final StoredLoans.Snapshot snapshot;
+    private final StoredLoans stored;
+    private final CellReader cells;
+    private final RowUserResolver people;
+    private final DayRangeCells dates;
+    private final Set<Loan> matched = new HashSet<>();
+
+    record ParsedLoan(Optional<Loan> before, ImportLoans.Row after) {}
+
+    LoanCells(SheetFile.Table table, StoredLoans.Snapshot snapshot, StoredLoans stored, CellReader cells) {
+        this.snapshot = snapshot;
+        this.stored = stored;
+        this.cells = cells;
+        this.people =
+                new RowUserResolver(snapshot.users(), new UserSeatResolver(snapshot.users(), List.of(), cells), cells);
+        this.dates = new DayRangeCells(table, cells);
+    }
+
+    /** Returns whether a row has referred to the loan. */
+    boolean isMatched(Loan loan) {
+        return matched.contains(loan);
+    }
+
+    /** Returns the row's loan, or empty if it has none or a problem was reported. Empty cells keep stored values. */
+    Optional<ParsedLoan> read(SheetFile.Line line, LoanPlace place) {
+        String person = RowUserResolver.describePerson(line);
+        boolean isKeyOut = LoanColumns.keyStatus(line.cell(LoanColumns.KEY_STATUS))
+                .equals(Optional.of(LoanColumns.KeyStatus.ISSUED));
+        if (person.isEmpty()
+                && !isKeyOut
+                && line.cell(DayRangeCells.FIRST_DAY).isEmpty()
+                && line.cell(DayRangeCells.LAST_DAY).isEmpty()) {
+            return Optional.empty();
+        }
+        int problems = cells.problemCount();
+        Optional<User> user = people.find(line);
+        if (user.isEmpty() && cells.problemCount() == problems) {
+            cells.reportProblem(
+                    line,
+                    PeopleColumns.STUDENT_ID,
+                    (person.isEmpty() ? "the borrower is missing" : "'" + person + "' matches no account")
+                            + ": a loan needs a known student ID, email address or card");
+        }
+        Optional<LocalDate> first = line.cell(DayRangeCells.FIRST_DAY).isEmpty()
+                ? Optional.empty()
+                : dates.day(line, DayRangeCells.FIRST_DAY);
+        Optional<LocalDate> last = dates.day(line, DayRangeCells.LAST_DAY);
+        return cells.problemCount() == problems
+                ? Optional.of(loan(line, place, user.orElseThrow().id(), first, last.orElseThrow()))
+                : Optional.empty();
+    }
+
+    private ParsedLoan loan(
+            SheetFile.Line line, LoanPlace place, UserId user, Optional<LocalDate> first, LocalDate last) {
+        LocalDate today = snapshot.day(place, snapshot.now());
+        var rowDays = new RuleTerms.Days(first.orElse(Collections.min(List.of(today, last))), last);
+        Optional<Loan> before = match(place, user, rowDays, first.isPresent());
+        before.ifPresent(matched::add);
+        Optional<ImportLoans.Row> old = before.map(loan -> stored.row(place, loan));
+        var days = new RuleTerms.Days(
+                first.or(() -> old.map(row -> row.days().first())).orElse(rowDays.first()), last);
+        int extension = line.cell(LoanColumns.EXTENSION).isEmpty()
+                ? old.map(ImportLoans.Row::extensionDays).orElse(0)
+                : cells.number(line, LoanColumns.EXTENSION, 0, LoanLimits.EXTENSION_DAYS_MAX)
+                        .orElse(0);
+        if (old.filter(row -> row.days().equals(days)).isEmpty()) { // an extended loan may exceed the limit
+            LoanPeriods.check(days, extension)
+                    .ifPresent(failure -> cells.reportProblem(
+                            line.row(), "", Problem.of(failure).text()));
+        }
+        Optional<ImportLoans.Key> key = key(line, old.flatMap(ImportLoans.Row::key), days.contains(today));
+        return new ParsedLoan(
+                before, new ImportLoans.Row(before.map(Loan::number).orElse(0), user, days, extension, key));
+    }
+
+    /**
+     * Finds the person's loan that is open and overlaps these days, or that has the same first or last day. A row
+     * without a first day also matches a loan that was ended early.
+     */
+    private Optional<Loan> match(LoanPlace place, UserId user, RuleTerms.Days days, boolean hasFirstDay) {
+        return stored.loansAt(place).stream()
+                .filter(loan -> loan.user().equals(user) && !isMatched(loan))
+                .filter(loan -> {
+                    RuleTerms.Days storedDays = stored.row(place, loan).days();
+                    return storedDays.first().equals(days.first())
+                            || loan.term().days().last().equals(days.last())
+                            || loan.term().ended().isPresent()
+                                    && !hasFirstDay
+                                    && loan.term().days().contains(days.first())
+                            || loan.isOpen(snapshot.now())
+                                    && (storedDays.contains(days.first()) || days.contains(storedDays.first()));
+                })
+                .max(Comparator.comparing(loan -> loan.isOpen(snapshot.now())));
+    }
+
+    /** Without a status, a key number means that the key is out, but only while the loan is running. */
+    private Optional<ImportLoans.Key> key(SheetFile.Line line, Optional<ImportLoans.Key> old, boolean isRunning) {
+        Optional<String> name = cells.text(line, LoanColumns.KEY, TextRule.KEY).map(MangledNumbers::repairLabel);
+        if (name.filter(text -> !text.matches("[0-9A-Z]"))
+                .flatMap(CellReader::parseBoolean)
+                .isPresent()) {
+            cells.reportProblem(
+                    line, LoanColumns.KEY, "'" + name.get() + "' is not a key number: map it to key_status");
+        }
+        String cell = line.cell(LoanColumns.KEY_STATUS);
+        Optional<LoanColumns.KeyStatus> given = LoanColumns.keyStatus(cell);
+        if (given.isEmpty() && !cell.isEmpty()) {
+            cells.reportProblem(line, LoanColumns.KEY_STATUS, "'" + cell + "' must be issued, code or none");
+        }
+        return switch (given.orElse(
+                name.isPresent() && isRunning && old.isEmpty()
+                        ? LoanColumns.KeyStatus.ISSUED
+                        : LoanColumns.keyStatus(old))) {
+            case NONE -> Optional.empty();
+            case CODE -> Optional.of(new ImportLoans.Key("", true)); // the code itself is never stored
+            case ISSUED ->
+                Optional.of(new ImportLoans.Key(
+                        name.or(() -> old.map(ImportLoans.Key::name)).orElse(""), false));
+        };
+    }
+}

@@ -1,0 +1,146 @@
+package dlsms.feature.imports.loans;
+
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.people.UserSeatResolver;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetFile;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the loan place that a row refers to, or describes a new one. Not thread-safe. */
+final class LoanPlaceCells {
+
+    private final ImportJob job;
+    private final StoredLoans stored;
+    private final CellReader cells;
+    private final Map<String, List<LoanPlace>> places;
+    private final Map<String, List<Seat>> seats;
+    private final Map<String, MangledNumbers> labelsByArea = new HashMap<>();
+    private final Map<String, String> areaNames = new HashMap<>();
+    private final Map<String, Optional<String>> branchNames = new HashMap<>();
+
+    /** @param before the place as it is stored, or as its first row describes it if it is new */
+    record ParsedPlace(LoanPlace before, LoanPlace after) {}
+
+    LoanPlaceCells(ImportJob job, StoredLoans.Snapshot snapshot, StoredLoans stored, CellReader cells) {
+        this.job = job;
+        this.stored = stored;
+        this.cells = cells;
+        this.places =
+                snapshot.places().stream().collect(Collectors.groupingBy(place -> TypedText.key(stored.label(place))));
+        this.seats =
+                snapshot.seats().stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.displayName())));
+        snapshot.places().stream()
+                .collect(Collectors.groupingBy(place -> areaKey(place.branch(), place.area())))
+                .forEach((area, inArea) -> {
+                    areaNames.put(area, inArea.getFirst().area());
+                    labelsByArea.put(
+                            area,
+                            new MangledNumbers(
+                                    inArea.stream().map(stored::label).map(TypedText::key)));
+                });
+    }
+
+    private static String areaKey(String branch, String area) {
+        return branch + "\n" + TypedText.key(area);
+    }
+
+    /** Returns the row's place, or reports a problem. */
+    Optional<ParsedPlace> read(SheetFile.Line line) {
+        int problems = cells.problemCount();
+        String input = cells.required(line, LoanColumns.LABEL, TextRule.LABEL);
+        String label = places.containsKey(TypedText.key(input)) ? input : MangledNumbers.repairLabel(input);
+        Optional<Boolean> outOfOrder = cells.parseBoolean(line, LoanColumns.OUT_OF_ORDER);
+        Optional<LoanPlace.Kind> kind = LoanColumns.kind(line.cell(LoanColumns.KIND));
+        if (kind.isEmpty() && !line.cell(LoanColumns.KIND).isEmpty()) {
+            cells.reportProblem(
+                    line, LoanColumns.KIND, "'" + line.cell(LoanColumns.KIND) + "' must be locker, carrel or seat");
+        }
+        List<LoanPlace> candidates = places.computeIfAbsent(TypedText.key(label), any -> new ArrayList<>());
+        List<LoanPlace> matching = candidates.stream()
+                .filter(place -> isIn(line, place.branch(), stored.area(place)))
+                .filter(place -> kind.isEmpty() || place.seat().isPresent() == (kind.get() == LoanPlace.Kind.SEAT))
+                .filter(place -> kind.orElse(place.kind()) == place.kind()
+                        || !line.cell(SeatTable.AREA).isEmpty())
+                .toList();
+        if (matching.size() > 1) {
+            cells.reportProblem(
+                    line, LoanColumns.LABEL, "'" + label + "' can be several places: add the branch, area and kind");
+        }
+        if (cells.problemCount() > problems) {
+            return Optional.empty();
+        }
+        Optional<LoanPlace> before = matching.stream().findFirst();
+        if (before.isEmpty()) {
+            before = newPlace(line, label, kind).map(place -> place.withOutOfOrder(outOfOrder.orElse(false)));
+            before.ifPresent(candidates::add);
+        }
+        return before.map(place -> new ParsedPlace(
+                place,
+                place.withKind(kind.orElse(place.kind())).withOutOfOrder(outOfOrder.orElse(place.outOfOrder()))));
+    }
+
+    private static boolean isIn(SheetFile.Line line, String branch, String area) {
+        return UserSeatResolver.matches(line.cell(SeatTable.BRANCH), branch)
+                && UserSeatResolver.matches(line.cell(SeatTable.AREA), area);
+    }
+
+    private Optional<LoanPlace> newPlace(SheetFile.Line line, String label, Optional<LoanPlace.Kind> kind) {
+        if (line.cell(SeatTable.BRANCH).isEmpty() || line.cell(SeatTable.AREA).isEmpty()) {
+            return refuse(line, LoanColumns.LABEL, "is a new place, which needs a branch and an area");
+        }
+        Optional<Seat> seat = seats.getOrDefault(TypedText.key(label), List.of()).stream()
+                .filter(each -> isIn(line, each.branch(), each.area()))
+                .min(Comparator.comparing(each -> each.details().retired()));
+        if (kind.equals(Optional.of(LoanPlace.Kind.SEAT))) {
+            return seat.map(found -> new LoanPlace(
+                            0,
+                            found.branch(),
+                            found.area(),
+                            found.displayName(),
+                            kind.get(),
+                            Optional.of(found.id()),
+                            false))
+                    .or(() -> refuse(line, LoanColumns.LABEL, "is not a seat in this area: import the seats first"));
+        }
+        return seat.isPresent() && kind.isEmpty()
+                ? refuse(line, LoanColumns.LABEL, "is also a seat: set the kind to seat, locker or carrel")
+                : newLockerOrCarrel(line, label, kind.orElse(LoanPlace.Kind.LOCKER));
+    }
+
+    private Optional<LoanPlace> newLockerOrCarrel(SheetFile.Line line, String label, LoanPlace.Kind kind) {
+        Optional<String> branch = branchNames.computeIfAbsent(
+                line.cell(SeatTable.BRANCH),
+                input -> job.read(state -> state.places().findBranch(input)));
+        if (branch.isEmpty()) {
+            return refuse(line, SeatTable.BRANCH, "is not a branch: import the seats first");
+        }
+        String input = TypedText.clean(cells.required(line, SeatTable.AREA, TextRule.AREA));
+        String key = areaKey(branch.get(), input);
+        String area = areaNames.computeIfAbsent(key, any -> input);
+        MangledNumbers inArea = labelsByArea.getOrDefault(key, new MangledNumbers(Stream.empty()));
+        Optional<String> corruption =
+                inArea.isKnown(label.replace(".", "")) ? inArea.problem(label, false) : inArea.problem(label);
+        return corruption.isPresent()
+                ? refuse(line, LoanColumns.LABEL, corruption.get())
+                : Optional.of(new LoanPlace(0, branch.get(), area, label, kind, Optional.empty(), false));
+    }
+
+    private Optional<LoanPlace> refuse(SheetFile.Line line, Column column, String why) {
+        cells.reportProblem(line, column, "'" + line.cell(column) + "' " + why);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,177 @@
+package dlsms.feature.imports.loans;
+
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ChangeList;
+import dlsms.feature.imports.table.DayRangeCells;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.SkippedRows;
+import dlsms.integration.sheet.SheetFile;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Compares a spreadsheet of loan places and loans with the stored ones. Not thread-safe. */
+final class LoanTable {
+
+    private static final int PLACE_LOANS_MAX = 100;
+
+    private final SheetFile.Table table;
+    private final StoredLoans.Snapshot snapshot;
+    private final StoredLoans stored;
+    private final CellReader cells;
+    private final SkippedRows skipped;
+    private final Map<Integer, Integer> firstRowOfPlace = new HashMap<>(); // by row
+    private final LoanPlaceCells placeCells;
+    private final LoanCells loanCells;
+    private final ChangeList changes = new ChangeList();
+    private final Map<LoanPlace, PlaceChange> places = new LinkedHashMap<>();
+    private final List<ImportReport.Conflict> conflicts = new ArrayList<>();
+
+    /**
+     * What the table changes at one place.
+     *
+     * @param row the number of the place's first row, or 0 if it has none
+     * @param missing the numbers of the place's loans that the table lacks
+     */
+    record PlaceChange(int row, LoanPlace before, LoanPlace after, List<ImportLoans.Row> loans, List<Integer> missing) {
+
+        PlaceChange(int row, LoanPlace before, LoanPlace after) {
+            this(row, before, after, new ArrayList<>(), new ArrayList<>());
+        }
+
+        boolean hasEffect(boolean removeMissing) {
+            return after.number() == 0
+                    || !before.equals(after)
+                    || !loans.isEmpty()
+                    || removeMissing && !missing.isEmpty();
+        }
+    }
+
+    LoanTable(ImportJob job, SheetFile.Table table, StoredLoans.Snapshot snapshot, CellReader cells) {
+        this.table = table;
+        this.snapshot = snapshot;
+        this.stored = new StoredLoans(snapshot);
+        this.cells = cells;
+        this.skipped = job.skipped();
+        this.placeCells = new LoanPlaceCells(job, snapshot, stored, cells);
+        this.loanCells = new LoanCells(table, snapshot, stored, cells);
+    }
+
+    /** Reads all rows. Must be called once, before {@link #report}. */
+    List<PlaceChange> compare() {
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            if (!cells.isSkipped(line)) {
+                placeCells.read(line).ifPresent(place -> compare(line, place));
+            }
+        }
+        if (table.columns().contains(DayRangeCells.LAST_DAY.name()) && skipped.canFindMissing()) {
+            findMissing();
+        }
+        return List.copyOf(places.values());
+    }
+
+    /** Lets the rows of a place be skipped together, because the rules refuse a place without naming the loan. */
+    void groupRowsByPlace() {
+        firstRowOfPlace.forEach((row, first) -> skipped.addToGroup(row, first.toString()));
+    }
+
+    private void compare(SheetFile.Line line, LoanPlaceCells.ParsedPlace found) {
+        LoanPlace place = found.before();
+        PlaceChange change = places.computeIfAbsent(place, any -> new PlaceChange(line.row(), place, found.after()));
+        firstRowOfPlace.put(line.row(), change.row());
+        int problems = cells.problemCount();
+        Optional<LoanCells.ParsedLoan> parsed = loanCells.read(line, place);
+        if (cells.problemCount() > problems) {
+            return;
+        }
+        cells.requireUnique(
+                line,
+                LoanColumns.LABEL,
+                place + " " + parsed.map(each -> each.after().days()));
+        if (!change.after().equals(found.after())) {
+            cells.reportProblem(
+                    line.row(), "", "kind or out_of_order differs from row " + change.row() + " of this place");
+        }
+        if (change.loans().size() >= PLACE_LOANS_MAX) {
+            cells.reportProblem(line.row(), "", "a file has at most " + PLACE_LOANS_MAX + " loans of one place");
+        }
+        Optional<String> leftOut = parsed.flatMap(each -> leftOutReason(place, each));
+        leftOut.ifPresent(why -> conflicts.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
+        recordChange(line, change, leftOut.isEmpty() ? parsed : Optional.empty());
+    }
+
+    private void recordChange(SheetFile.Line line, PlaceChange change, Optional<LoanCells.ParsedLoan> loan) {
+        LoanPlace place = change.before();
+        Optional<ImportLoans.Row> before =
+                loan.flatMap(LoanCells.ParsedLoan::before).map(old -> stored.row(place, old));
+        Optional<ImportLoans.Row> after = loan.map(LoanCells.ParsedLoan::after);
+        if (before.flatMap(ImportLoans.Row::key).isPresent()
+                && after.flatMap(ImportLoans.Row::key).isEmpty()) {
+            conflicts.add(new ImportReport.Conflict(
+                    line.row(), stored.title(place), "the key will no longer count as issued", false));
+        }
+        boolean isNewPlace = place.number() == 0 && change.row() == line.row();
+        boolean isNew = isNewPlace || before.isEmpty() && after.isPresent() && place.equals(change.after());
+        changes.compare(
+                line.row(),
+                stored.title(place) + (isNewPlace ? " (new place)" : ""),
+                isNew ? Map.of() : stored.fields(place, before),
+                stored.fields(change.after(), after));
+        if (!after.equals(before)) {
+            after.ifPresent(change.loans()::add);
+        }
+    }
+
+    private Optional<String> leftOutReason(LoanPlace place, LoanCells.ParsedLoan loan) {
+        ImportLoans.Row row = loan.after();
+        if (loan.before().isEmpty()
+                && row.key().isEmpty()
+                && row.days().last().isBefore(snapshot.day(place, snapshot.now()))) {
+            return Optional.of("the loan is over. If its key is still out, set key_status to issued");
+        }
+        return loan.before()
+                .filter(old -> !old.canBeReimported() && !stored.row(place, old).equals(row))
+                .map(old -> "the loan was allocated, extended or ended here, or its key was returned or lost");
+    }
+
+    /** A table covers only the areas that it mentions. */
+    private void findMissing() {
+        Set<Scope> areas = places.keySet().stream().map(this::area).collect(Collectors.toSet());
+        for (LoanPlace place : snapshot.places()) {
+            for (Loan loan : stored.loansAt(place)) {
+                if (areas.contains(area(place))
+                        && loan.isOpen(snapshot.now())
+                        && loan.canBeReimported()
+                        && !loanCells.isMatched(loan)) {
+                    changes.addMissing(stored.title(place), stored.fields(place, Optional.of(stored.row(place, loan))));
+                    places.computeIfAbsent(place, any -> new PlaceChange(0, place, place))
+                            .missing()
+                            .add(loan.number());
+                }
+            }
+        }
+    }
+
+    private Scope area(LoanPlace place) {
+        return new Scope(place.branch(), stored.area(place));
+    }
+
+    ImportReport report() {
+        List<ImportReport.Conflict> shown =
+                conflicts.stream().limit(ImportReport.LISTED_MAX).toList();
+        int leftOut = (int)
+                conflicts.stream().filter(ImportReport.Conflict::isLeftOut).count();
+        return changes.report(table, cells).with(new ImportReport.Review(shown, conflicts.size(), leftOut, 0));
+    }
+}

@@ -1,0 +1,144 @@
+package dlsms.feature.imports.loans;
+
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.table.DayRangeCells;
+import dlsms.feature.imports.table.PeopleColumns;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.integration.sheet.Column;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The existing loan places and loans, as a table shows them. Immutable. */
+final class StoredLoans {
+
+    private final Snapshot snapshot;
+    private final Map<Integer, List<Loan>> byPlace;
+    private final Map<UserId, String> studentIds;
+    private final Map<SeatId, Seat> seats;
+
+    /** A copy of the records, which can be indexed outside the main loop. */
+    record Snapshot(
+            List<LoanPlace> places,
+            List<Loan> loans,
+            List<User> users,
+            List<Seat> seats,
+            Calendars calendars,
+            Instant now) {
+
+        static Snapshot of(LibraryState state, Instant now) {
+            return new Snapshot(
+                    List.copyOf(state.loans().places()),
+                    List.copyOf(state.loans().loans()),
+                    List.copyOf(state.users()),
+                    List.copyOf(state.seats()),
+                    state.calendars(),
+                    now);
+        }
+
+        LocalDate day(LoanPlace place, Instant moment) {
+            return calendars.at(new Scope(place.branch(), "")).day(moment);
+        }
+    }
+
+    StoredLoans(Snapshot snapshot) {
+        this.snapshot = snapshot;
+        this.studentIds = snapshot.users().stream()
+                .filter(user -> !user.isErased())
+                .collect(Collectors.toMap(User::id, User::studentId));
+        this.byPlace = snapshot.loans().stream()
+                .filter(loan -> studentIds.containsKey(loan.user()))
+                .collect(Collectors.groupingBy(Loan::place));
+        this.seats = snapshot.seats().stream().collect(Collectors.toMap(Seat::id, seat -> seat));
+    }
+
+    /** Returns the place's loans whose holders have an account. */
+    List<Loan> loansAt(LoanPlace place) {
+        return byPlace.getOrDefault(place.number(), List.of());
+    }
+
+    /** Returns the place's label. A seat's label may have changed since it became a loan place. */
+    String label(LoanPlace place) {
+        return place.seat().map(seats::get).map(Seat::displayName).orElse(place.label());
+    }
+
+    /** Returns the place's area. A seat may have moved since it became a loan place. */
+    String area(LoanPlace place) {
+        return place.seat().map(seats::get).map(Seat::area).orElse(place.area());
+    }
+
+    String title(LoanPlace place) {
+        return place.branch() + ", " + area(place) + ", " + label(place);
+    }
+
+    /** Returns a loan's values. For a loan that ended early, the last day is its last full day. */
+    ImportLoans.Row row(LoanPlace place, Loan loan) {
+        Loan.Term term = loan.term();
+        LocalDate last = term.ended()
+                .map(end -> snapshot.day(place, end).minusDays(1))
+                .orElse(term.days().last());
+        var days = new RuleTerms.Days(Collections.min(List.of(term.days().first(), last)), last);
+        int extension = term.canBeExtended() && term.ended().isEmpty() ? term.extensionDays() : 0;
+        return new ImportLoans.Row(loan.number(), loan.user(), days, extension, ImportLoans.Key.of(loan.key()));
+    }
+
+    /** Returns the non-empty cells of a row by column name, except those in its {@link #title}. */
+    Map<String, String> fields(LoanPlace place, Optional<ImportLoans.Row> loan) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put(LoanColumns.KIND.name(), LoanColumns.cellText(place.kind()));
+        fields.put(LoanColumns.OUT_OF_ORDER.name(), place.outOfOrder() ? "yes" : "no");
+        loan.ifPresent(row -> {
+            fields.put(PeopleColumns.STUDENT_ID.name(), studentIds.get(row.user()));
+            fields.put(DayRangeCells.FIRST_DAY.name(), row.days().first().toString());
+            fields.put(DayRangeCells.LAST_DAY.name(), row.days().last().toString());
+            fields.put(LoanColumns.EXTENSION.name(), Integer.toString(row.extensionDays()));
+            fields.put(
+                    LoanColumns.KEY.name(), row.key().map(ImportLoans.Key::name).orElse(""));
+            fields.put(LoanColumns.KEY_STATUS.name(), LoanColumns.cellText(LoanColumns.keyStatus(row.key())));
+        });
+        fields.values().removeIf(String::isEmpty);
+        return fields;
+    }
+
+    /** Returns the titles and rows of an export: one row for each open loan, and one for each place without any. */
+    List<List<String>> rows() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(LoanColumns.EXPORTED.stream().map(Column::name).toList());
+        for (LoanPlace place : snapshot.places()) {
+            List<Loan> open = loansAt(place).stream()
+                    .filter(loan -> loan.isOpen(snapshot.now()))
+                    .toList();
+            open.forEach(loan -> rows.add(cells(place, Optional.of(row(place, loan)))));
+            if (open.isEmpty()) {
+                rows.add(cells(place, Optional.empty()));
+            }
+        }
+        return rows;
+    }
+
+    private List<String> cells(LoanPlace place, Optional<ImportLoans.Row> loan) {
+        Map<String, String> fields = fields(place, loan);
+        fields.put(SeatTable.BRANCH.name(), place.branch());
+        fields.put(SeatTable.AREA.name(), area(place));
+        fields.put(LoanColumns.LABEL.name(), label(place));
+        return LoanColumns.EXPORTED.stream()
+                .map(column -> fields.getOrDefault(column.name(), ""))
+                .toList();
+    }
+}

@@ -1,0 +1,58 @@
+package dlsms.feature.imports.people;
+
+import static dlsms.feature.imports.table.PeopleColumns.BLOCKED_UNTIL;
+import static dlsms.feature.imports.table.PeopleColumns.VALID_UNTIL;
+
+import dlsms.feature.imports.table.CellReader;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.SheetFile;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides from a library system's dates whether an account is expired or restricted on the day of an import. */
+record AccountDates(LocalDate today, DateCells.Order order) {
+
+    /** How database exports write a missing date. */
+    private static final Set<String> NO_DATE = Set.of("", "NULL", "\\N", "0000-00-00");
+
+    /** The serial number of 9999-12-31, which means "for ever". */
+    private static final String MAX_DATE_SERIAL = "2958465";
+
+    /** Returns empty if the file has no such dates. */
+    static Optional<AccountDates> of(SheetFile.Table file, LocalDate today) {
+        if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
+            return Optional.empty();
+        }
+        List<String> dates = file.lines().stream()
+                .flatMap(line -> Stream.of(line.cell(VALID_UNTIL), line.cell(BLOCKED_UNTIL)))
+                .distinct()
+                .toList();
+        return Optional.of(new AccountDates(today, DateCells.inferOrder(dates)));
+    }
+
+    /** Older versions of Koha store a restriction as 0 or 1 instead of a date. */
+    boolean isBlocked(SheetFile.Line line, CellReader rows) {
+        boolean isExpired = date(line, VALID_UNTIL, rows).filter(today::isAfter).isPresent();
+        boolean isRestricted = CellReader.parseBoolean(line.cell(BLOCKED_UNTIL))
+                .orElseGet(() ->
+                        date(line, BLOCKED_UNTIL, rows).filter(today::isBefore).isPresent());
+        return isExpired || isRestricted;
+    }
+
+    private Optional<LocalDate> date(SheetFile.Line line, Column column, CellReader rows) {
+        String cell = line.cell(column);
+        if (NO_DATE.contains(cell)) {
+            return Optional.empty();
+        }
+        Optional<LocalDate> date =
+                cell.equals(MAX_DATE_SERIAL) ? Optional.of(LocalDate.MAX) : DateCells.parseDate(cell, order);
+        if (date.isEmpty()) {
+            rows.reportProblem(line, column, "'" + cell + "' is not a clear date: write it like 2026-12-24");
+        }
+        return date;
+    }
+}

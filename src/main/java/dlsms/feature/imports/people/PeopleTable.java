@@ -1,0 +1,348 @@
+package dlsms.feature.imports.people;
+
+import static dlsms.feature.imports.table.PeopleColumns.CARD;
+import static dlsms.feature.imports.table.PeopleColumns.FIRST_NAME;
+import static dlsms.feature.imports.table.PeopleColumns.GROUP;
+import static dlsms.feature.imports.table.PeopleColumns.LAST_NAME;
+import static dlsms.feature.imports.table.PeopleColumns.NAME;
+import static dlsms.feature.imports.table.PeopleColumns.STATUS;
+import static dlsms.feature.imports.table.PeopleColumns.STUDENT_ID;
+
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Policy;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportCodes;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.ImportTable;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.PeopleColumns;
+import dlsms.feature.imports.table.Placeholders;
+import dlsms.feature.imports.table.TableSource;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.ErrorValues;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A university's list of people. */
+public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, User> {
+
+    private static final SheetReader READER = new SheetReader(PeopleColumns.ALL, STUDENT_ID);
+
+    /** The lifetime of new accounts' one-time codes. It is long because codes may be sent by post. */
+    private static final int CODE_LIFETIME_DAYS = 120;
+
+    private static final Pattern CHINESE = Pattern.compile("\\p{IsHan}{2,}");
+
+    /** Matches the titles of name columns that do not refer to people, such as course names. */
+    private static final Pattern NON_PERSON_TITLE = Pattern.compile(
+            "user|login|course|program|faculty|department|school|college|class|file"
+                    + "|benutzer|kurs|fach|studien|fakult|用户|课|专业|学院|班|院系",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern NAME_TITLE = Pattern.compile("name|姓名|名字", Pattern.CASE_INSENSITIVE);
+
+    /** Matches a cell with several words, which cannot be an ID. */
+    private static final Pattern SEVERAL_WORDS = Pattern.compile(".*\\p{L}{2,}[:.,]? .*");
+
+    private static final Pattern COLON = Pattern.compile("[:：=]");
+
+    private static final Pattern NUMBERED_GROUP = Pattern.compile("[1-9][0-9]*");
+
+    private final int codeDays;
+    private final Optional<AccountDates> dates;
+
+    public PeopleTable() {
+        this(CODE_LIFETIME_DAYS);
+    }
+
+    public PeopleTable(int codeDays) {
+        this(codeDays, Optional.empty());
+    }
+
+    private PeopleTable(int codeDays, Optional<AccountDates> dates) {
+        this.codeDays = codeDays;
+        this.dates = dates;
+    }
+
+    @Override
+    public PeopleTable forFile(SheetFile.Table file, LocalDate today) {
+        return new PeopleTable(codeDays, AccountDates.of(file, today));
+    }
+
+    @Override
+    public TableSource source() {
+        return new TableSource("PEOPLE", READER, this::isNote, PeopleTable::withUnknownStatuses);
+    }
+
+    /** Names the status words that are not understood, because one of them may say that a person has left. */
+    private static SheetFile.Table withUnknownStatuses(SheetFile.Table table) {
+        List<String> unknown = withValue(table.lines(), STATUS)
+                .map(line -> line.cell(STATUS))
+                .distinct()
+                .filter(word -> StudentStatus.parse(word).isEmpty())
+                .map(word -> "'" + ImportReport.abbreviate(word) + "'")
+                .toList();
+        String effect = table.columns().contains(GROUP.name()) ? "" : "are read as groups and ";
+        return unknown.isEmpty()
+                ? table
+                : table.withRemark(
+                        "unknown statuses, which " + effect + "block no account: " + SheetFile.formatList(unknown));
+    }
+
+    /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
+    @Override
+    public Optional<String> checkTable(SheetFile.Table table) {
+        if (Stream.of(NAME, FIRST_NAME, LAST_NAME)
+                .anyMatch(column -> table.columns().contains(column.name()))) {
+            return Optional.empty();
+        }
+        return table.ignoredTitles().stream()
+                .filter(title -> NAME_TITLE.matcher(title).find()
+                        && !NON_PERSON_TITLE.matcher(title).find())
+                .findFirst()
+                .map(title -> "no column has the names of people. If '" + title
+                        + "' has them, title it 'name'; else delete that column");
+    }
+
+    @Override
+    public boolean isNote(SheetFile.Line line) {
+        return RemarkLines.isRemark(line, STUDENT_ID)
+                || (SEVERAL_WORDS.matcher(line.cell(STUDENT_ID)).matches()
+                                || line.cell(STUDENT_ID).isEmpty() && hasColonInName(line))
+                        && Stream.concat(line.cells().values().stream(), line.unknownCells().values().stream())
+                                        .filter(text -> !text.isEmpty())
+                                        .count()
+                                == 1;
+    }
+
+    /** Returns whether a name cell contains a colon, as in "Students: 2", which marks the line as a remark. */
+    private static boolean hasColonInName(SheetFile.Line line) {
+        return Stream.of(NAME, FIRST_NAME, LAST_NAME)
+                .anyMatch(column -> COLON.matcher(line.cell(column)).find());
+    }
+
+    @Override
+    public SheetFile.Line repair(SheetFile.Line line) {
+        SheetFile.Line repaired = line.with(STUDENT_ID, MangledNumbers.repairId(line.cell(STUDENT_ID)));
+        if (Placeholders.isMissingName(line.cell(NAME) + line.cell(FIRST_NAME) + line.cell(LAST_NAME))) {
+            repaired = repaired.with(NAME, "").with(FIRST_NAME, "").with(LAST_NAME, "");
+        }
+        for (ProfileField field : ProfileField.values()) {
+            Column column = PeopleColumns.of(field);
+            String cell = line.cell(column);
+            String text = cell.isEmpty() || ErrorValues.isError(cell) ? cell : PeopleColumns.repair(field, cell);
+            repaired = text.equals(cell) ? repaired : repaired.with(column, text);
+        }
+        return repaired;
+    }
+
+    @Override
+    public Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
+        String email = line.cell(PeopleColumns.EMAIL);
+        if (Placeholders.isMissingValue(email)
+                || !PeopleColumns.repair(ProfileField.EMAIL, email).isEmpty()) {
+            return Optional.empty();
+        }
+        String text = ImportReport.abbreviate("'" + email + "' is not an email address, and is ignored");
+        return Optional.of(
+                new ImportReport.Conflict(line.row(), ImportReport.abbreviate(line.cell(STUDENT_ID)), text, false));
+    }
+
+    @Override
+    public LibraryCommand.UserRow parseRow(SheetFile.Line line, CellReader rows) {
+        String id = rows.required(line, STUDENT_ID, TextRule.STUDENT_ID);
+        rows.requireUnique(line, STUDENT_ID, id);
+        var change = UserChange.ofBasicFields(name(line, rows), Optional.empty(), Optional.empty());
+        for (ProfileField field : ProfileField.values()) {
+            change = change.with(field, rows.text(line, PeopleColumns.of(field), field::problem));
+        }
+        rows.requireUnique(line, CARD, change.texts().getOrDefault(ProfileField.CARD, ""));
+        Optional<String> status = rows.text(line, STATUS, TextRule.GROUP);
+        if (!change.texts().containsKey(ProfileField.GROUP)) {
+            change = change.with(
+                    ProfileField.GROUP,
+                    status.filter(text -> StudentStatus.parse(text).isEmpty()));
+        }
+        for (AccountFlag flag : AccountFlag.values()) {
+            change = change.with(flag, rows.parseBoolean(line, PeopleColumns.of(flag)));
+        }
+        Optional<Boolean> blocked = change.blocked()
+                .or(() -> status.flatMap(StudentStatus::parse)
+                        .filter(StudentStatus.LEFT::equals)
+                        .map(left -> true))
+                .or(() -> dates.filter(each -> each.isBlocked(line, rows)).map(any -> true));
+        return new LibraryCommand.UserRow(id, change.blocked(blocked), "");
+    }
+
+    private static Optional<String> name(SheetFile.Line line, CellReader rows) {
+        Optional<String> fullName = rows.text(line, NAME, TextRule.NAME);
+        Optional<String> last = rows.text(line, LAST_NAME, TextRule.NAME).or(() -> fullName);
+        return rows.text(line, FIRST_NAME, TextRule.NAME)
+                .map(first -> fullName(first, last.orElse("")))
+                .or(() -> last);
+    }
+
+    /** Joins first and last name. In Chinese, the family name comes first, without a space. */
+    private static String fullName(String first, String last) {
+        return CHINESE.matcher(last + first).matches() ? last + first : (first + " " + last).strip();
+    }
+
+    @Override
+    public void checkAgainstExisting(List<SheetFile.Line> lines, List<User> existing, CellReader rows) {
+        checkAgainstExisting(lines, STUDENT_ID, existing.stream().map(User::studentId), rows);
+        checkAgainstExisting(
+                lines, CARD, existing.stream().map(user -> user.details().card()), rows);
+        checkZeroGroups(lines, existing, rows);
+        statusLines(lines, true)
+                .findFirst()
+                .ifPresent(other -> statusLines(lines, false)
+                        .forEach(line -> rows.reportProblem(
+                                line,
+                                STATUS,
+                                "'" + line.cell(STATUS) + "' is no group beside '" + other.cell(STATUS)
+                                        + "': delete the column, or write active or withdrawn")));
+    }
+
+    /** Reports the group 0 as the result of a failed lookup, unless the library numbers its groups. */
+    private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> existing, CellReader rows) {
+        for (Column column : List.of(GROUP, STATUS)) {
+            List<Integer> zeros = withValue(lines, column)
+                    .filter(line -> line.cell(column).equals("0"))
+                    .map(SheetFile.Line::row)
+                    .toList();
+            if (!zeros.isEmpty()
+                    && existing.stream()
+                            .noneMatch(user -> user.details().group().equals("0"))
+                    && withValue(lines, column)
+                            .map(line -> line.cell(column))
+                            .noneMatch(NUMBERED_GROUP.asMatchPredicate())) {
+                zeros.forEach(row -> rows.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_PROBLEM));
+            }
+        }
+    }
+
+    /** Returns the lines without a group whose status is, or is not, an enrolment status. */
+    private static Stream<SheetFile.Line> statusLines(List<SheetFile.Line> lines, boolean isEnrolment) {
+        return withValue(lines, STATUS)
+                .filter(line -> line.cell(GROUP).isEmpty()
+                        && StudentStatus.parse(line.cell(STATUS)).isPresent() == isEnrolment);
+    }
+
+    private static Stream<SheetFile.Line> withValue(List<SheetFile.Line> lines, Column column) {
+        return lines.stream()
+                .takeWhile(line -> line.cells().containsKey(column.name()))
+                .filter(line -> !line.cell(column).isEmpty());
+    }
+
+    /** Reports IDs that a spreadsheet has corrupted. IDs of existing users are always accepted. */
+    private static void checkAgainstExisting(
+            List<SheetFile.Line> lines, Column column, Stream<String> existing, CellReader rows) {
+        var digits = new MangledNumbers(existing.filter(text -> !text.isEmpty()).map(TypedText::key));
+        record Suspect(int row, String id) {}
+        List<Suspect> suspects = withValue(lines, column)
+                .map(line -> new Suspect(line.row(), line.cell(column)))
+                .filter(each -> !digits.isKnown(TypedText.key(each.id()))
+                        && digits.problem(each.id(), true).isPresent())
+                .toList();
+        boolean areTruncated = MangledNumbers.areTruncated(suspects.stream().map(Suspect::id));
+        suspects.forEach(each -> digits.problem(each.id(), areTruncated)
+                .ifPresent(text -> rows.reportProblem(each.row(), column.name(), "'" + each.id() + "' " + text)));
+    }
+
+    @Override
+    public Function<User, String> remarks(List<User> all) {
+        return added -> added.name().equals(added.studentId()) ? "without a name; " : "";
+    }
+
+    @Override
+    public LibraryCommand command(List<LibraryCommand.UserRow> rows) {
+        return new LibraryCommand.ImportUsers(rows, codeDays);
+    }
+
+    @Override
+    public List<String> rowKeys(LibraryCommand.UserRow row) {
+        return List.of(TypedText.key(row.studentId()));
+    }
+
+    @Override
+    public List<String> recordKeys(User user) {
+        return List.of(TypedText.key(user.studentId()));
+    }
+
+    @Override
+    public List<User> existingRecords(LibraryState state) {
+        return List.copyOf(state.users());
+    }
+
+    @Override
+    public LibraryCommand.UserRow withCode(LibraryCommand.UserRow row, ImportCodes codes) {
+        return new LibraryCommand.UserRow(row.studentId(), row.change(), codes.hash(row.studentId()));
+    }
+
+    @Override
+    public List<ImportReport.AccountCode> codes(Stream<User> users, ImportCodes codes) {
+        return codes.codesFor(users);
+    }
+
+    /** Staff and blocked users are not reported as missing; staff are usually in separate lists. */
+    @Override
+    public boolean isReportedIfMissing(User user) {
+        return !user.isStaff() && !user.details().isBlocked();
+    }
+
+    @Override
+    public boolean countsTowardsLimit(User user) {
+        return !user.isErasedPlaceholder();
+    }
+
+    @Override
+    public int max(Policy policy) {
+        return policy.usersMax();
+    }
+
+    @Override
+    public Class<User> type() {
+        return User.class;
+    }
+
+    @Override
+    public String title(User user) {
+        return user.studentId();
+    }
+
+    @Override
+    public List<Cell> cells(User user, Calendars calendars) {
+        AccountDetails standing = user.details();
+        List<Cell> cells = new ArrayList<>(List.of(
+                new Cell(STUDENT_ID.name(), user.studentId()),
+                new Cell(NAME.name(), user.name()),
+                new Cell(GROUP.name(), standing.group()),
+                new Cell(CARD.name(), standing.card()),
+                cell(standing, AccountFlag.BLOCKED)));
+        ProfileField.ADDED_AFTER_LEVEL_ONE.forEach(field -> cells.add(
+                new Cell(PeopleColumns.of(field).name(), standing.profile().get(field))));
+        AccountFlag.ADDED_AFTER_LEVEL_ONE.forEach(flag -> cells.add(cell(standing, flag)));
+        return List.copyOf(cells);
+    }
+
+    private static Cell cell(AccountDetails standing, AccountFlag flag) {
+        return new Cell(PeopleColumns.of(flag).name(), standing.has(flag) ? "yes" : "no");
+    }
+}

@@ -1,0 +1,99 @@
+package dlsms.feature.imports.people;
+
+import static dlsms.feature.imports.table.PeopleColumns.CARD;
+import static dlsms.feature.imports.table.PeopleColumns.EMAIL;
+import static dlsms.feature.imports.table.PeopleColumns.NAME;
+import static dlsms.feature.imports.table.PeopleColumns.STUDENT_ID;
+
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.core.model.value.CardNumber;
+import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds a row's account by student ID, email address or card. Names are not unique, so they never match. */
+public final class RowUserResolver {
+
+    private final UserSeatResolver names;
+    private final Map<String, List<User>> byEmail;
+    private final Map<String, List<User>> byCard;
+    private final CellReader cells;
+
+    public RowUserResolver(List<User> users, UserSeatResolver names, CellReader cells) {
+        this.names = names;
+        this.byEmail = index(users, ProfileField.EMAIL, TypedText::key);
+        this.byCard = index(users, ProfileField.CARD, CardNumber::key);
+        this.cells = cells;
+    }
+
+    private static Map<String, List<User>> index(List<User> users, ProfileField field, UnaryOperator<String> key) {
+        return users.stream()
+                .filter(user -> !user.details().profile().get(field).isEmpty())
+                .collect(Collectors.groupingBy(
+                        user -> key.apply(user.details().profile().get(field))));
+    }
+
+    /** Returns the account, or empty if there is none. Reports ambiguous, contradictory and damaged cells. */
+    public Optional<User> find(SheetFile.Line line) {
+        List<User> matching = List.of();
+        Column matchedColumn = STUDENT_ID;
+        for (Column column : List.of(STUDENT_ID, EMAIL, CARD)) {
+            List<User> found = candidates(column, MangledNumbers.repairId(line.cell(column)));
+            if (found.isEmpty()) {
+                continue;
+            }
+            matching = matching.isEmpty()
+                    ? found
+                    : matching.stream().filter(found::contains).toList();
+            if (matching.isEmpty()) {
+                report(line, column, "and '" + line.cell(matchedColumn) + "' belong to different accounts");
+                return Optional.empty();
+            }
+            matchedColumn = column;
+        }
+        if (matching.size() > 1) {
+            report(line, matchedColumn, "can be " + matching.size() + " accounts: add the exact student ID");
+        } else if (matching.isEmpty()) {
+            for (Column column : List.of(STUDENT_ID, EMAIL, CARD)) {
+                names.idCorruption(MangledNumbers.repairId(line.cell(column)))
+                        .ifPresent(why -> report(line, column, why));
+            }
+        }
+        return matching.stream().findFirst();
+    }
+
+    private List<User> candidates(Column column, String text) {
+        if (text.isEmpty()) {
+            return List.of();
+        }
+        if (column == CARD) {
+            return byCard.getOrDefault(CardNumber.key(text), List.of());
+        }
+        // Some systems use the email address as the login name, so each column falls back to the other.
+        List<User> withId = names.findByStudentId(text);
+        List<User> withEmail = byEmail.getOrDefault(TypedText.key(text), List.of());
+        return withEmail.isEmpty() || column == STUDENT_ID && !withId.isEmpty() ? withId : withEmail;
+    }
+
+    private void report(SheetFile.Line line, Column column, String text) {
+        cells.reportProblem(line, column, "'" + line.cell(column) + "' " + text);
+    }
+
+    /** Returns what the row says about its person, so that staff can contact somebody who has no account. */
+    public static String describePerson(SheetFile.Line line) {
+        return ImportReport.abbreviate(Stream.of(NAME, STUDENT_ID, EMAIL, CARD)
+                .map(line::cell)
+                .filter(cell -> !cell.isEmpty())
+                .collect(Collectors.joining(", ")));
+    }
+}

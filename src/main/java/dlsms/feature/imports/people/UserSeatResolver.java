@@ -1,0 +1,107 @@
+package dlsms.feature.imports.people;
+
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.PeopleColumns;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the existing user and seat that a row refers to, or reports why it cannot. Not thread-safe. */
+public final class UserSeatResolver {
+
+    private final Map<String, List<User>> users;
+    private final MangledNumbers ids;
+    private final Map<String, List<Seat>> byLabel;
+    private final Map<String, List<Seat>> byNumber;
+    private final CellReader cells;
+
+    public UserSeatResolver(List<User> users, List<Seat> seats, CellReader cells) {
+        this.users = users.stream()
+                .filter(user -> !user.isErased())
+                .collect(Collectors.toMap(
+                        user -> TypedText.key(user.studentId()),
+                        List::of,
+                        (some, more) ->
+                                Stream.concat(some.stream(), more.stream()).toList()));
+        this.ids = new MangledNumbers(this.users.keySet().stream());
+        this.byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.label())));
+        this.byNumber = seats.stream().collect(Collectors.groupingBy(seat -> Integer.toString(seat.number())));
+        this.cells = cells;
+    }
+
+    /** Returns the user with exactly this student ID, or else all users with another spelling of it. */
+    List<User> findByStudentId(String id) {
+        List<User> candidates = users.getOrDefault(TypedText.key(id), List.of());
+        return candidates.stream()
+                .filter(user -> user.studentId().equals(id))
+                .findFirst()
+                .map(List::of)
+                .orElse(candidates);
+    }
+
+    /** Returns how a spreadsheet has damaged an unknown ID, or empty if it looks intact. */
+    Optional<String> idCorruption(String id) {
+        return ids.problem(id, false);
+    }
+
+    public Optional<User> findUser(SheetFile.Line line) {
+        String id = MangledNumbers.repairId(line.cell(PeopleColumns.STUDENT_ID));
+        Optional<User> found =
+                findByStudentId(id).size() == 1 ? findByStudentId(id).stream().findFirst() : Optional.empty();
+        if (found.isEmpty()) {
+            String why = idCorruption(id).orElse("has no account: import the people first");
+            cells.reportProblem(
+                    line, PeopleColumns.STUDENT_ID, id.isEmpty() ? "the student ID is missing" : "'" + id + "' " + why);
+        }
+        return found;
+    }
+
+    /**
+     * Returns the seat that matches all seat columns of the row. Branch and area are optional if the label is unique.
+     */
+    public Optional<Seat> findSeat(SheetFile.Line line) {
+        String number = MangledNumbers.repairNumber(line.cell(SeatTable.NUMBER));
+        String label = line.cell(SeatTable.LABEL);
+        Column column = number.isEmpty() ? SeatTable.LABEL : SeatTable.NUMBER;
+        if (number.isEmpty() && label.isEmpty()) {
+            cells.reportProblem(line, column, "the seat is missing");
+            return Optional.empty();
+        }
+        List<Seat> named = number.isEmpty() ? byLabel.get(TypedText.key(label)) : byNumber.get(number);
+        List<Seat> matching = Stream.ofNullable(named)
+                .flatMap(List::stream)
+                .filter(seat -> matches(label, seat.label())
+                        && matches(line.cell(SeatTable.BRANCH), seat.branch())
+                        && matches(line.cell(SeatTable.AREA), seat.area()))
+                .toList();
+        List<Seat> preferred = matching.stream()
+                .filter(seat -> matching.size() == 1 || !seat.details().retired())
+                .toList();
+        if (preferred.size() == 1) {
+            return Optional.of(preferred.getFirst());
+        }
+        String input = Stream.of(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA), label, number)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", ", "'", "'"));
+        cells.reportProblem(
+                line,
+                column,
+                matching.isEmpty()
+                        ? "there is no seat " + input + ": import the seats first"
+                        : input + " can be " + matching.size() + " seats: add the branch and the area, or the number");
+        return Optional.empty();
+    }
+
+    public static boolean matches(String input, String name) {
+        return input.isEmpty() || TypedText.areEquivalent(input, name);
+    }
+}

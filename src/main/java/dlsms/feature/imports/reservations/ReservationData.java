@@ -1,0 +1,62 @@
+package dlsms.feature.imports.reservations;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Retention;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.statemachine.LibraryMachine;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.service.PastReservations;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The parts of the state that an import or an export of reservations needs.
+ *
+ * @param lastReservationId the newest reservation's number
+ */
+record ReservationData(
+        List<User> users, Timetable seats, Calendars calendars, Retention retention, int lastReservationId) {
+
+    static ReservationData of(LibraryState state) {
+        return new ReservationData(
+                List.copyOf(state.users()),
+                state.timetable(),
+                state.calendars(),
+                state.retention(),
+                state.lastIds().reservation());
+    }
+
+    Seat seatOf(StoredReservation stored) {
+        return seats.seat(new SeatId(stored.seat())).orElseThrow().seat();
+    }
+
+    /** Returns whether retention would already have deleted the reservation. */
+    boolean isTooOld(ReservationRow entry, Instant now) {
+        return !retention.isForever()
+                && !now.isBefore(retention.expiryOf(entry.toCommandRow().toReservation(0)));
+    }
+
+    /** Passes on each reservation that ends after {@code from}, and possibly earlier ones. Reads the disk. */
+    void scan(LibraryMachine machine, Instant from, Consumer<Reservation> receiver) {
+        // A reservation that has left the memory since the read is also found on the disk.
+        var seen = new BitSet();
+        Consumer<Reservation> once = each -> {
+            ImportJob.checkCancelled();
+            if (!seen.get(each.number())) {
+                seen.set(each.number());
+                receiver.accept(each);
+            }
+        };
+        seats.seats()
+                .forEach(seat ->
+                        seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(once));
+        PastReservations.forEachSince(machine, from, lastReservationId, Integer.MAX_VALUE, once);
+    }
+}

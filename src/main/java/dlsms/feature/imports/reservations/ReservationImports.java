@@ -1,0 +1,366 @@
+package dlsms.feature.imports.reservations;
+
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.feature.imports.people.RowUserResolver;
+import dlsms.feature.imports.people.UserSeatResolver;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportProgress;
+import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SkippedRows;
+import dlsms.feature.imports.table.TableSource;
+import dlsms.feature.imports.table.Upload;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.service.Call;
+import dlsms.service.CallTimeouts;
+import dlsms.service.Exports;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Imports and exports reservations. Rows are compared with the history, and then added in batches. Thread-safe. */
+public final class ReservationImports {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReservationImports.class);
+
+    private final Gateway gateway;
+    private final ImportQueue queue;
+
+    public ReservationImports(Gateway gateway, ImportQueue queue) {
+        this.queue = queue;
+        this.gateway = gateway;
+    }
+
+    /**
+     * What staff have decided after a preview.
+     *
+     * @param skipConflicts whether to leave out future rows that break a rule
+     * @param removeMissing whether to delete reservations that were imported before their end and that the file lacks
+     *     in its period
+     * @param removeAllMissing whether to also delete those outside its period that have not begun
+     */
+    public record Options(boolean skipConflicts, boolean removeMissing, boolean removeAllMissing) {
+
+        static final Options DEFAULT = new Options(false, false);
+
+        public Options(boolean skipConflicts, boolean removeMissing) {
+            this(skipConflicts, removeMissing, false);
+        }
+    }
+
+    /**
+     * Imports the file, unless it contains an error that may not be skipped.
+     *
+     * @param validateOnly whether to validate only, without adding anything
+     */
+    public CompletableFuture<Result<ImportReport>> importFile(
+            Call call, Upload upload, boolean validateOnly, Options options) {
+        var source = new TableSource("RESERVATIONS", ReservationColumns.READER, ReservationTable::isNote);
+        return queue.submit(
+                call,
+                source.kind(),
+                upload,
+                List.of(options),
+                validateOnly,
+                job -> source.runImport(
+                        job,
+                        table -> ReservationTable.checkRequiredColumns(table)
+                                .map(ImportReport::unreadable)
+                                .orElseGet(() -> importFile(job, table, validateOnly, options))));
+    }
+
+    /** @param excel true for an Excel workbook, false for CSV */
+    public CompletableFuture<Result<byte[]>> export(Call call, ReservationExport.Days days, boolean excel) {
+        return queue.export(
+                        call,
+                        job -> new ReservationExport(job.read(ReservationData::of), days)
+                                .file(gateway.machine(), excel))
+                .thenCompose(file -> Exports.audit(gateway, call.withTimeout(CallTimeouts.MAX), "reservations", file));
+    }
+
+    private ImportReport importFile(ImportJob job, SheetFile.Table table, boolean validateOnly, Options options) {
+        ReservationData data = job.read(ReservationData::of);
+        Preview preview = preview(job, table, data, gateway.now(), options);
+        if (validateOnly || !preview.report().isValid()) {
+            return preview.report();
+        }
+        write(job, preview, data.lastReservationId());
+        ImportReport.Review review = preview.report().review();
+        LOG.info(
+                "event=reservations-imported withdrawn={} nameless={} conflicts={} skipped={}",
+                preview.withdrawn().size(),
+                review.nameless(),
+                review.conflictCount(),
+                review.leftOut());
+        return preview.report().done(List.of());
+    }
+
+    private record Preview(ReservationMatcher rows, List<StoredReservation> withdrawn, ImportReport report) {}
+
+    /** @param isOutside whether it lies outside the period from the file's first start to its last end */
+    private record MissingReservation(StoredReservation stored, boolean isOutside, boolean isDeleted) {
+
+        boolean isKeptOutside() {
+            return isOutside && !isDeleted;
+        }
+    }
+
+    private Preview preview(ImportJob job, SheetFile.Table table, ReservationData data, Instant now, Options options) {
+        var cells = job.newCellReader(data.calendars());
+        List<SeatSchedule> seats = data.seats().seats();
+        var names = new UserSeatResolver(
+                data.users(), seats.stream().map(SeatSchedule::seat).toList(), cells);
+        boolean isFullImport = gateway.has(Behaviour.FULL_RESERVATION_IMPORTS);
+        Optional<RowUserResolver> people =
+                isFullImport ? Optional.of(new RowUserResolver(data.users(), names, cells)) : Optional.empty();
+        var reader = new ReservationTable(table, names, people, data.calendars(), now, cells);
+        if (reader.isOwnExport() && !isFullImport) {
+            cells.reportProblem("an export of reservations can be imported only after the upgrade is complete");
+        }
+        List<ReservationRow> parsed = read(job, table, reader);
+        List<ReservationRow> kept =
+                parsed.stream().filter(entry -> !data.isTooOld(entry, now)).toList();
+        var totals = new DaysWithTotals(gateway.machine().history(), data.calendars());
+        List<ReservationRow> uncounted = kept.stream()
+                .filter(entry -> !totals.contains(entry.seat(), entry.slot()))
+                .toList();
+        var rows = new ReservationMatcher(
+                uncounted,
+                isFullImport,
+                reader.hasStatus(),
+                reader.isOwnExport() ? Optional.of(new ExportedRows(data.users())) : Optional.empty());
+        List<MissingReservation> missing = compare(rows, data, totals, now, options, job.skipped());
+        List<StoredReservation> withdrawn = Stream.concat(
+                        rows.outdated(),
+                        missing.stream().filter(MissingReservation::isDeleted).map(MissingReservation::stored))
+                .toList();
+        ImportReport.Review review = new ReservationReview(rows, withdrawn, now, options.skipConflicts())
+                .run(job, cells)
+                .withMissingOutside((int)
+                        missing.stream().filter(MissingReservation::isOutside).count());
+        String tooOld = omittedRowsRemark(
+                parsed.size() - kept.size(),
+                "that are older than the " + data.retention().days() + " days for which history is kept");
+        String counted = omittedRowsRemark(kept.size() - uncounted.size(), "of days that are in the totals already");
+        String assumed = reader.hasStatus() ? "" : ", without a status column, so new rows count as confirmed";
+        return new Preview(
+                rows,
+                withdrawn,
+                report(table, tooOld + counted + assumed, rows, missing, data, cells)
+                        .with(review));
+    }
+
+    private static String omittedRowsRemark(int rows, String which) {
+        return rows == 0 ? "" : ", without " + rows + " rows " + which;
+    }
+
+    private static List<ReservationRow> read(ImportJob job, SheetFile.Table table, ReservationTable reader) {
+        List<ReservationRow> parsed = new ArrayList<>();
+        for (int index = 0; index < table.lines().size(); index++) {
+            job.reportProgress(
+                    ImportProgress.Step.CHECKING, index, table.lines().size());
+            reader.read(table.lines().get(index)).ifPresent(parsed::add);
+        }
+        return parsed;
+    }
+
+    /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
+    private List<MissingReservation> compare(
+            ReservationMatcher rows,
+            ReservationData data,
+            DaysWithTotals totals,
+            Instant now,
+            Options options,
+            SkippedRows skipped) {
+        if (rows.all().isEmpty()) {
+            return List.of();
+        }
+        ReservationRow first = rows.all().getFirst();
+        data.scan(gateway.machine(), Micros.toInstant(Math.min(first.start(), Micros.of(now))), rows::compare);
+        long until = rows.all().stream().mapToLong(ReservationRow::end).max().orElseThrow();
+        Set<String> branches =
+                rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
+        List<MissingReservation> missing = new ArrayList<>();
+        // A row that was skipped for an overlap must not replace the row that was imported instead.
+        for (StoredReservation each :
+                rows.match(stored -> data.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
+            boolean isOutside = each.end() <= first.start() || each.start() >= until;
+            // A file of upcoming bookings says nothing about those that have begun outside its period.
+            boolean hasBegunOutside = each.start() <= Micros.of(now)
+                    && (isOutside || each.start() < first.start() && each.end() > Micros.of(now));
+            boolean isMissing = skipped.canFindMissing()
+                    && each.wasOpen()
+                    && each.isReplaceable()
+                    && !hasBegunOutside
+                    && branches.contains(data.seatOf(each).branch())
+                    && !totals.contains(data.seatOf(each), each.slot());
+            boolean isDeleted = isMissing && (options.removeAllMissing() || options.removeMissing() && !isOutside);
+            if (isMissing) {
+                missing.add(new MissingReservation(each, isOutside, isDeleted));
+            }
+            if (!isDeleted) {
+                rows.keep(each);
+            }
+        }
+        return missing;
+    }
+
+    private static ImportReport.Change missing(MissingReservation missing, ReservationData data) {
+        StoredReservation stored = missing.stored();
+        Seat seat = data.seatOf(stored);
+        var start = stored.slot()
+                .start()
+                .atZone(ZoneId.of(data.calendars().at(seat).zone().zone()));
+        return new ImportReport.Change(
+                0,
+                ImportReport.Kind.MISSING,
+                "reservation " + stored.number() + " at " + new SeatTable().title(seat),
+                start.toLocalDate() + " " + start.toLocalTime()
+                        + (missing.isOutside() ? ", outside the file's period" : "")
+                        + (missing.isDeleted() ? ", deleted" : ", kept"));
+    }
+
+    private static ImportReport report(
+            SheetFile.Table table,
+            String remark,
+            ReservationMatcher rows,
+            List<MissingReservation> missing,
+            ReservationData data,
+            CellReader cells) {
+        Map<Boolean, List<ReservationRow>> byChanged = rows.pending()
+                .sorted(Comparator.comparing(ReservationRow::row))
+                .collect(Collectors.partitioningBy(
+                        each -> rows.previousVersion(each).isPresent()));
+        List<ReservationRow> changed = byChanged.get(true);
+        List<ReservationRow> added = byChanged.get(false);
+        Stream<ImportReport.Change> written =
+                Stream.concat(changed.stream(), added.stream()).map(each -> change(each, rows.previousVersion(each)));
+        Map<Boolean, List<MissingReservation>> byKept =
+                missing.stream().collect(Collectors.partitioningBy(MissingReservation::isKeptOutside));
+        Stream<ImportReport.Change> first = byKept.get(false).stream().map(each -> missing(each, data));
+        Stream<ImportReport.Change> last = byKept.get(true).stream().map(each -> missing(each, data));
+        return ImportReport.ofPreview(
+                table.format() + remark,
+                table.ignoredTitles(),
+                Stream.concat(Stream.concat(first, written), last)
+                        .limit(ImportReport.LISTED_MAX)
+                        .toList(),
+                new ImportReport.Counts(
+                        added.size(), changed.size(), rows.unchangedCount(), missing.size(), cells.problemCount()),
+                cells.problems());
+    }
+
+    private static ImportReport.Change change(ReservationRow entry, Optional<StoredReservation> earlier) {
+        String before = earlier.map(
+                        old -> "reservation " + old.number() + ", " + entry.text(old.slot(), old.status()) + " → ")
+                .orElse("");
+        return new ImportReport.Change(
+                entry.row(),
+                earlier.isPresent() ? ImportReport.Kind.CHANGED : ImportReport.Kind.ADDED,
+                entry.title(),
+                before + entry.details());
+    }
+
+    /**
+     * Proposes the batches one after the other. Before each batch, the rows are compared with the reservations added in
+     * the meantime, so nothing is added twice even if another node imports the same file concurrently.
+     *
+     * @param compared the number of the newest reservation with which the rows have been compared
+     */
+    private void write(ImportJob job, Preview preview, int compared) {
+        ReservationMatcher rows = preview.rows();
+        var withdrawn = new TreeSet<>(
+                Comparator.comparingLong(StoredReservation::start).thenComparingInt(StoredReservation::number));
+        withdrawn.addAll(preview.withdrawn());
+        int total = (int) rows.pending().count();
+        int last = compared;
+        for (int done = 0; done < total || !withdrawn.isEmpty(); done += ImportJob.BATCH_ROWS) {
+            job.reportProgress(ImportProgress.Step.WRITING, Math.min(done, total), total);
+            last = compareWithNewer(job, rows, last);
+            List<ReservationRow> batch = rows.takeBatch(ImportJob.BATCH_ROWS);
+            List<ReservationId> ids = takeWithdrawn(withdrawn, batch, rows);
+            while (ids.size() > ImportJob.BATCH_ROWS) {
+                List<ReservationId> chunk =
+                        ids.subList(ImportJob.BATCH_ROWS, Math.min(ids.size(), 2 * ImportJob.BATCH_ROWS));
+                job.write(
+                        new ImportReservations(List.of(), last, chunk),
+                        UUID.randomUUID().toString());
+                chunk.clear();
+            }
+            job.write(
+                    new ImportReservations(
+                            batch.stream().map(ReservationRow::toCommandRow).toList(), last, ids),
+                    UUID.randomUUID().toString());
+        }
+    }
+
+    /** Removes and returns the reservations that a batch replaces or may overlap. An empty batch takes all. */
+    private static List<ReservationId> takeWithdrawn(
+            SortedSet<StoredReservation> withdrawn, List<ReservationRow> batch, ReservationMatcher rows) {
+        List<ReservationId> ids = new ArrayList<>();
+        batch.forEach(entry -> rows.previousVersion(entry)
+                .filter(withdrawn::remove)
+                .ifPresent(old -> ids.add(new ReservationId(old.number()))));
+        long end = batch.stream().mapToLong(ReservationRow::end).max().orElse(Long.MAX_VALUE);
+        while (!withdrawn.isEmpty() && withdrawn.first().start() < end) {
+            ids.add(new ReservationId(withdrawn.removeFirst().number()));
+        }
+        return ids;
+    }
+
+    /**
+     * The reservations whose numbers are above a given number.
+     *
+     * @param past the ids of those that are no longer in memory
+     */
+    private record NewerReservations(List<Reservation> live, List<ReservationId> past, int last) {
+
+        static NewerReservations of(LibraryState state, int number) {
+            int last = state.lastIds().reservation();
+            List<ReservationId> ids = IntStream.rangeClosed(number + 1, last)
+                    .mapToObj(ReservationId::new)
+                    .toList();
+            return new NewerReservations(
+                    ids.stream().flatMap(id -> state.reservation(id).stream()).toList(),
+                    ids.stream().filter(id -> state.reservation(id).isEmpty()).toList(),
+                    last);
+        }
+    }
+
+    /** Compares the rows with the reservations above a number, and returns the newest number. */
+    private int compareWithNewer(ImportJob job, ReservationMatcher rows, int number) {
+        NewerReservations newer = job.read(state -> NewerReservations.of(state, number));
+        Stream<Reservation> past = newer.past().stream().flatMap(id -> gateway.machine().past(id).stream());
+        if (Stream.concat(newer.live().stream(), past).anyMatch(rows::collidesWithNewer)) {
+            throw new ImportJob.Stopped(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()));
+        }
+        return newer.last();
+    }
+}

@@ -1,0 +1,348 @@
+package dlsms.feature.imports.reservations;
+
+import static dlsms.feature.imports.reservations.ReservationColumns.CHECKED_IN;
+import static dlsms.feature.imports.reservations.ReservationColumns.CHECKED_OUT;
+import static dlsms.feature.imports.reservations.ReservationColumns.CONTINUED;
+import static dlsms.feature.imports.reservations.ReservationColumns.CREATED;
+import static dlsms.feature.imports.reservations.ReservationColumns.DATE;
+import static dlsms.feature.imports.reservations.ReservationColumns.END;
+import static dlsms.feature.imports.reservations.ReservationColumns.PARTY_SIZE;
+import static dlsms.feature.imports.reservations.ReservationColumns.PROOF;
+import static dlsms.feature.imports.reservations.ReservationColumns.RELEASED;
+import static dlsms.feature.imports.reservations.ReservationColumns.SOURCE_ID;
+import static dlsms.feature.imports.reservations.ReservationColumns.START;
+import static dlsms.feature.imports.reservations.ReservationColumns.STATUS;
+
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.ImportReservations.Extras;
+import dlsms.core.model.command.ImportReservations.Row;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.Slot;
+import dlsms.feature.imports.people.RowUserResolver;
+import dlsms.feature.imports.people.UserSeatResolver;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.PeopleColumns;
+import dlsms.feature.imports.table.Placeholders;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.DateTimeCells;
+import dlsms.integration.sheet.DateTimeCells.ParsedDateTime;
+import dlsms.integration.sheet.ErrorValues;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Parses the rows of a reservations table. Not thread-safe. */
+final class ReservationTable {
+
+    private static final int SAMPLED_ROWS = 1_000;
+    private static final Optional<String> NO_ID = Optional.of("");
+    private static final Pattern PARTY_SIZES = Pattern.compile("[1-9][0-9]{0,2}|1000");
+    private static final Duration DURATION_MAX = Policy.DEFAULT.reservationMax();
+    private static final Duration STAY_DURATION_MIN = Duration.ofMinutes(1);
+
+    private final DateTimeCells moments;
+    private final UserSeatResolver names;
+    private final Optional<RowUserResolver> people;
+    private final boolean hasStatus;
+    private final boolean isOwnExport;
+    private final Calendars calendars;
+    private final Instant now;
+    private final CellReader cells;
+
+    /** @param people empty below level 3, where each row must be over and have a known student ID */
+    ReservationTable(
+            SheetFile.Table table,
+            UserSeatResolver names,
+            Optional<RowUserResolver> people,
+            Calendars calendars,
+            Instant now,
+            CellReader cells) {
+        this.moments = moments(table);
+        this.names = names;
+        this.people = people;
+        this.hasStatus = table.columns().contains(STATUS.name());
+        this.isOwnExport = table.columns().contains(CONTINUED.name());
+        this.calendars = calendars;
+        this.now = now;
+        this.cells = cells;
+        TwelveHourClock.check(table, moments).ifPresent(cells::reportProblem);
+    }
+
+    /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */
+    private static DateTimeCells moments(SheetFile.Table table) {
+        List<SheetFile.Line> withoutYear = table.lines().stream()
+                .limit(SAMPLED_ROWS)
+                .filter(line -> DateTimeCells.lacksYear(line.cell(START)))
+                .toList();
+        Stream<String> dates = table.lines().stream()
+                .flatMap(line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
+                        .map(line::cell));
+        return new DateTimeCells(dates)
+                .withOrderMatching(parser -> withoutYear.stream()
+                        .allMatch(line -> parser.parseWithoutYear(line.cell(START), line.cell(CREATED))
+                                .isPresent()));
+    }
+
+    /** Returns false if the file has no status column, and so can't undo a cancellation or a no-show. */
+    boolean hasStatus() {
+        return hasStatus;
+    }
+
+    /** Returns whether the table consists of {@link ExportedRows}, whose times are exact. */
+    boolean isOwnExport() {
+        return isOwnExport;
+    }
+
+    /** Returns an error message naming the missing required columns, or empty if all are present. */
+    static Optional<String> checkRequiredColumns(SheetFile.Table table) {
+        Column seat = table.columns().contains(SeatTable.NUMBER.name()) ? SeatTable.NUMBER : SeatTable.LABEL;
+        List<String> missingColumns = Stream.of(seat, END)
+                .map(Column::name)
+                .filter(name -> !table.columns().contains(name))
+                .toList();
+        return missingColumns.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no column has the title '" + String.join("' or '", missingColumns) + "'");
+    }
+
+    /** Returns whether the line is a remark, such as a total, rather than a data row. */
+    static boolean isNote(SheetFile.Line line) {
+        return line.cell(END).isEmpty() && RemarkLines.isRemark(line, PeopleColumns.STUDENT_ID);
+    }
+
+    /** Parses a row, or reports its problems and returns empty. */
+    Optional<ReservationRow> read(SheetFile.Line line) {
+        if (cells.isSkipped(line)) {
+            return Optional.empty();
+        }
+        int problems = cells.problemCount();
+        Optional<User> user = people.isPresent() ? people.get().find(line) : names.findUser(line);
+        Optional<Seat> seat = names.findSeat(line);
+        groupByBooking(line, user, seat);
+        Optional<Status> status =
+                hasStatus ? ReservationColumns.parseStatus(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
+        if (status.isEmpty()) {
+            cells.reportProblem(
+                    line, STATUS, "'" + line.cell(STATUS) + "' is none of confirmed, completed, no-show and cancelled");
+        }
+        if (seat.isEmpty()) {
+            return Optional.empty(); // without the seat there is no time zone
+        }
+        // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
+        ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
+        Optional<ReservationRow> row = slot(line, zone)
+                .map(slot -> status.filter(Status::occupiesSeat).isPresent() ? endAtCheckOut(line, slot, zone) : slot)
+                .flatMap(slot -> status.map(given -> toRow(line, user, seat.get(), zone, slot, given)));
+        return cells.problemCount() == problems ? row : Optional.empty();
+    }
+
+    /** Ties the rows of one booking. If they were imported apart, the later one would replace the earlier one. */
+    private void groupByBooking(SheetFile.Line line, Optional<User> user, Optional<Seat> seat) {
+        if (!isEmptyCell(line.cell(SOURCE_ID))) {
+            cells.addToGroup(line, "id " + line.cell(SOURCE_ID));
+        } else if (user.isPresent() && seat.isPresent()) {
+            cells.addToGroup(
+                    line,
+                    user.get().number() + " " + seat.get().number() + " " + line.cell(DATE) + " " + line.cell(START));
+        }
+    }
+
+    private ReservationRow toRow(
+            SheetFile.Line line, Optional<User> user, Seat seat, ZoneId zone, Slot slot, Status given) {
+        Optional<Instant> created = optionalTime(line, CREATED, slot, zone).filter(time -> !time.isAfter(now));
+        Optional<Instant> checkInTime = optionalTime(line, CHECKED_IN, slot, zone);
+        if (checkInTime.isPresent() && given == Status.NO_SHOW) {
+            cells.reportProblem(line, CHECKED_IN, "a no-show can't have a check-in");
+        }
+        boolean isFuture = slot.start().isAfter(now);
+        if (isFuture && checkInTime.isEmpty() && (given == Status.COMPLETED || given == Status.NO_SHOW)) {
+            cells.reportProblem(line, STATUS, "'" + line.cell(STATUS) + "' is impossible before the start");
+        }
+        Status blockingStatus = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
+        Status status = given.occupiesSeat() ? blockingStatus : given;
+        Optional<Integer> partySize = people.flatMap(any -> partySize(line));
+        var commandRow = new Row(
+                user.map(User::id).orElse(Reservation.ANONYMOUS_USER),
+                seat.id(),
+                slot,
+                status,
+                created.orElse(isFuture ? now : slot.start()),
+                checkInTime,
+                people.flatMap(any -> sourceId(line)),
+                people.map(any -> extras(line, slot, zone, status, partySize.orElse(1)))
+                        .orElse(Extras.NONE));
+        String person =
+                user.map(User::studentId).orElseGet(() -> status.isOpen() ? RowUserResolver.describePerson(line) : "");
+        return ReservationRow.of(
+                line.row(), commandRow, person, seat, zone, created.isPresent(), partySize.isPresent());
+    }
+
+    private Extras extras(SheetFile.Line line, Slot slot, ZoneId zone, Status status, int partySize) {
+        boolean continued = cells.parseBoolean(line, CONTINUED).orElse(false);
+        Optional<Instant> released = optionalTime(line, RELEASED, slot, zone);
+        return new Extras(
+                partySize,
+                continued && !status.isOpen(),
+                status.occupiesSeat() ? Optional.empty() : released,
+                proof(line));
+    }
+
+    private Optional<Integer> partySize(SheetFile.Line line) {
+        String cell = MangledNumbers.repairNumber(line.cell(PARTY_SIZE));
+        if (PARTY_SIZES.matcher(cell).matches()) {
+            return Optional.of(Integer.parseInt(cell));
+        }
+        if (!isEmptyCell(cell) && !cell.equals("0")) {
+            cells.reportProblem(line, PARTY_SIZE, "'" + cell + "' is not a number of people from 1 to 1000");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Proof> proof(SheetFile.Line line) {
+        String cell = line.cell(PROOF);
+        Optional<Proof> proof = Stream.of(Proof.values())
+                .filter(each -> each.name().equalsIgnoreCase(cell))
+                .findFirst();
+        if (proof.isEmpty() && !isEmptyCell(cell)) {
+            cells.reportProblem(line, PROOF, "'" + cell + "' is none of network, code, desk and gate");
+        }
+        return proof;
+    }
+
+    /** A date and a time that were joined have a placeholder each. */
+    private static boolean isEmptyCell(String cell) {
+        return cell.isEmpty() || Stream.of(cell.split(" ")).allMatch(Placeholders::isMissingValue);
+    }
+
+    /** Drops the seconds in other systems' files, so that a copy saved by a spreadsheet gives the same result. */
+    private Instant instant(ParsedDateTime moment, LocalDate day, ZoneId zone) {
+        return moment.toInstant(day, zone).plus(isOwnExport ? moment.seconds() : Duration.ZERO);
+    }
+
+    private Optional<String> sourceId(SheetFile.Line line) {
+        String id = line.cell(SOURCE_ID);
+        if (ErrorValues.isError(id)) {
+            cells.reportProblem(line, SOURCE_ID, ErrorValues.ERROR_MESSAGE);
+        } else if (id.length() > ImportSource.ID_CHARS_MAX) {
+            cells.reportProblem(line, SOURCE_ID, "the id has more than " + ImportSource.ID_CHARS_MAX + " characters");
+        }
+        return isEmptyCell(id) ? NO_ID : Optional.of(MangledNumbers.repairNumber(id));
+    }
+
+    private Optional<Slot> slot(SheetFile.Line line, ZoneId zone) {
+        Optional<ParsedDateTime> start = moment(line, START);
+        Optional<ParsedDateTime> end = moment(line, END);
+        Optional<LocalDate> day = start.flatMap(from -> from.date().or(() -> day(line)));
+        if (day.isEmpty() || end.isEmpty()) {
+            return Optional.empty();
+        }
+        if (TwelveHourClock.isAmbiguous(start.get(), end.get())) {
+            cells.reportProblem(
+                    line,
+                    END,
+                    "'" + line.cell(START) + "' to '" + line.cell(END)
+                            + "' can be morning or afternoon: add am and pm, or write times such as 13:00");
+            return Optional.empty();
+        }
+        // 22:00 to 02:00 ends on the next day, but 9:00 to 5:00 does not, because it may mean 5 p.m.
+        int until = end.get().minutes();
+        boolean isNextDay =
+                until < start.get().minutes() && (until == 0 || start.get().minutes() >= TwelveHourClock.NOON_MINUTES);
+        var slot = new Slot(
+                instant(start.get(), day.get(), zone),
+                instant(end.get(), day.get().plusDays(isNextDay ? 1 : 0), zone));
+        Optional<String> problem = problem(slot);
+        problem.ifPresent(text -> cells.reportProblem(line, END, "'" + line.cell(END) + "' " + text));
+        return problem.isEmpty() ? Optional.of(slot) : Optional.empty();
+    }
+
+    /** Ends the slot at an early check-out, because the other system may have given the seat to somebody else. */
+    private Slot endAtCheckOut(SheetFile.Line line, Slot slot, ZoneId zone) {
+        if (isEmptyCell(line.cell(CHECKED_OUT))) {
+            return slot;
+        }
+        LocalDate day = slot.start().atZone(zone).toLocalDate();
+        Instant earliest = slot.start().plus(STAY_DURATION_MIN);
+        return moment(line, CHECKED_OUT)
+                .map(checkOut -> instant(
+                        checkOut, checkOut.toInstant(day, zone).isBefore(slot.start()) ? day.plusDays(1) : day, zone))
+                .map(checkOut -> checkOut.isBefore(earliest) ? earliest : checkOut)
+                .filter(checkOut -> checkOut.isBefore(slot.end()) && !checkOut.isAfter(now))
+                .map(checkOut -> new Slot(slot.start(), checkOut))
+                .orElse(slot);
+    }
+
+    private Optional<String> problem(Slot slot) {
+        if (!slot.length().isPositive()) {
+            return Optional.of("is not after the start");
+        }
+        if (slot.length().compareTo(DURATION_MAX) > 0) {
+            return Optional.of("is more than " + DURATION_MAX.toHours() + " hours after the start");
+        }
+        if (slot.start().isBefore(Instant.EPOCH)) {
+            return Optional.of("lies before 1970");
+        }
+        return people.isEmpty() && slot.end().isAfter(now)
+                ? Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete")
+                : Optional.empty();
+    }
+
+    private Optional<LocalDate> day(SheetFile.Line line) {
+        String cell = line.cell(DATE);
+        Optional<LocalDate> day = moments.parseDate(cell);
+        if (cell.isEmpty()) {
+            cells.reportProblem(line, START, "'" + line.cell(START) + "' has no date: write it like 2026-12-24 08:00");
+        } else if (day.isEmpty()) {
+            cells.reportProblem(line, DATE, parseError(cell, "date", "2026-12-24"));
+        }
+        return day;
+    }
+
+    /** Reads an optional time that must not be after the slot's end. A time without a date is on the start day. */
+    private Optional<Instant> optionalTime(SheetFile.Line line, Column column, Slot slot, ZoneId zone) {
+        if (isEmptyCell(line.cell(column))) {
+            return Optional.empty();
+        }
+        Optional<Instant> found = moment(line, column)
+                .map(moment -> instant(moment, slot.start().atZone(zone).toLocalDate(), zone));
+        if (found.filter(slot.end()::isBefore).isPresent()) {
+            cells.reportProblem(line, column, "'" + line.cell(column) + "' is after the end");
+        }
+        return found;
+    }
+
+    private Optional<ParsedDateTime> moment(SheetFile.Line line, Column column) {
+        Optional<ParsedDateTime> moment = moments.parse(line.cell(column))
+                .or(() -> moments.parseWithoutYear(line.cell(column), line.cell(CREATED)));
+        if (moment.isEmpty()) {
+            cells.reportProblem(line, column, parseError(line.cell(column), "time", "2026-12-24 08:00"));
+        }
+        return moment;
+    }
+
+    private String parseError(String cell, String kind, String example) {
+        if (DateTimeCells.lacksYear(cell)) {
+            return "'" + cell
+                    + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
+                    + example;
+        }
+        String why = moments.errorMessage(cell)
+                .orElse(DateTimeCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
+        return "'" + cell + "' " + why + ": write it like " + example;
+    }
+}

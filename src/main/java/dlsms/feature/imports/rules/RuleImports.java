@@ -1,0 +1,104 @@
+package dlsms.feature.imports.rules;
+
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand.SetBookingRules;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.feature.imports.table.ChangeList;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportProgress;
+import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.Upload;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Imports and exports booking rules. An import validates the whole spreadsheet first. Thread-safe. */
+public record RuleImports(Gateway gateway, ImportQueue queue) {
+
+    public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, boolean validateOnly) {
+        return queue.submit(
+                call,
+                RuleTable.SOURCE.kind(),
+                upload,
+                validateOnly,
+                job -> RuleTable.SOURCE.runImport(job, table -> importFile(job, table, validateOnly)));
+    }
+
+    private ImportReport importFile(ImportJob job, SheetFile.Table table, boolean validateOnly) {
+        var cells = job.newCellReader(Calendars.NONE);
+        var changes = new ChangeList();
+        Map<RuleTable.Target, Map<String, String>> stored = new LinkedHashMap<>();
+        job.read(RuleImports::all)
+                .forEach(ruleSet ->
+                        stored.put(RuleTable.Target.of(ruleSet), RuleTable.fields(ruleSet.values(), ruleSet.terms())));
+        Map<RuleTable.Target, RuleTable.RuleSet> sets = RuleTable.read(table, job, cells);
+        Set<String> groups = job.read(state -> List.copyOf(state.users())).stream()
+                .map(user -> user.details().group())
+                .collect(Collectors.toSet());
+        List<SetBookingRules> commands = new ArrayList<>();
+        sets.forEach((target, ruleSet) -> {
+            SetBookingRules command = ruleSet.command();
+            Map<String, String> wanted = RuleTable.fields(command.values(), command.terms());
+            String group = target.scope().group();
+            String title =
+                    target.title() + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
+            Map<String, String> before = stored.getOrDefault(target, Map.of());
+            if (changes.compare(ruleSet.row(), title, before, wanted)) {
+                commands.add(command);
+                checkCommand(job, command)
+                        .ifPresent(why -> cells.reportProblem(ruleSet.row(), "", target.title() + ": " + why));
+            }
+        });
+        if (stored.size() + changes.count(ImportReport.Kind.ADDED) > PlaceRecord.NUMBERS_MAX) {
+            cells.reportProblem(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)
+                    .text());
+        }
+        stored.keySet().removeAll(sets.keySet());
+        if (job.skipped().canFindMissing()) {
+            stored.forEach((target, fields) -> changes.addMissing(target.title(), fields));
+        }
+        ImportReport report = changes.report(table, cells);
+        if (validateOnly || !report.isValid()) {
+            return report;
+        }
+        for (int index = 0; index < commands.size(); index++) {
+            job.reportProgress(ImportProgress.Step.WRITING, index, commands.size());
+            job.write(commands.get(index), commands.get(index).toString());
+        }
+        return report.done(List.of());
+    }
+
+    private Optional<String> checkCommand(ImportJob job, SetBookingRules command) {
+        return job.decide(command).outcome() instanceof Outcome.Rejected rejected
+                ? Optional.of(rejected.text())
+                : gateway.checkLevel(command.requiredLevel())
+                        .map(failure -> Problem.of(failure).text());
+    }
+
+    /** @param excel true for an Excel workbook, false for CSV */
+    public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
+        return gateway.read(call, RuleImports::all)
+                .thenCompose(result ->
+                        gateway.runAsync(() -> result.map(all -> SheetWriter.write(RuleTable.rows(all), excel))));
+    }
+
+    private static List<BookingRules> all(LibraryState state) {
+        return List.copyOf(state.rules().all());
+    }
+}

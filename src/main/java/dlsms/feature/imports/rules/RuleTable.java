@@ -1,0 +1,320 @@
+package dlsms.feature.imports.rules;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand.SetBookingRules;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.DayRangeCells;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.PeopleColumns;
+import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.TableSource;
+import dlsms.feature.settings.BookingSettings;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.TimeCells;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import java.time.DayOfWeek;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A spreadsheet of booking rules. Each row sets one rule for a place, a group and some days. Not thread-safe. */
+final class RuleTable {
+
+    private static final Column RULE = Column.of("rule", "Regel", "规则");
+    private static final Column VALUE = Column.of("value", "Wert", "值");
+    private static final Column EXPLANATION = Column.of("explanation", "Erklärung", "Begründung", "说明");
+    private static final Column WEEKDAYS = Column.of("weekdays", "Weekday", "Wochentage", "Wochentag", "星期");
+
+    /** The columns that say where a rule applies, without the weekdays, which files of release 0.4 don't have. */
+    private static final List<Column> TARGET_COLUMNS = List.of(
+            SeatTable.BRANCH, SeatTable.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST_DAY, DayRangeCells.LAST_DAY);
+
+    static final TableSource SOURCE = new TableSource(
+            "BOOKING_RULES",
+            new SheetReader(
+                    Stream.concat(TARGET_COLUMNS.stream(), Stream.of(RULE, VALUE, EXPLANATION, WEEKDAYS))
+                            .toList(),
+                    RULE),
+            line -> RemarkLines.isRemark(line, RULE));
+
+    private static final Map<String, BookingRule> RULES =
+            Stream.of(BookingRule.values()).collect(Collectors.toMap(rule -> Column.key(rule.field()), rule -> rule));
+
+    private final ImportJob job;
+    private final CellReader cells;
+    private final DayRangeCells dates;
+    private final PlaceRowGroups groups;
+    private final Map<Scope, Scope> storedNames = new HashMap<>();
+    private final Map<Target, RuleSet> sets = new LinkedHashMap<>();
+    private boolean hasSeenBranch;
+    private Optional<SheetFile.Line> previous = Optional.empty();
+
+    /** The place, group and days to which a set of rules applies. */
+    record Target(Scope scope, Optional<RuleTerms.Days> days, List<DayOfWeek> weekdays) {
+
+        static Target of(BookingRules rules) {
+            return new Target(rules.scope(), rules.terms().days(), rules.terms().weekdays());
+        }
+
+        String title() {
+            return (scope.branch().isEmpty() ? "all seats" : scope.branch())
+                    + (scope.area().isEmpty() ? "" : ", " + scope.area())
+                    + (scope.group().isEmpty() ? "" : ", group " + scope.group())
+                    + days.map(range -> ", " + range.first() + " to " + range.last())
+                            .orElse("")
+                    + (weekdays.isEmpty() ? "" : ", on " + cell(weekdays));
+        }
+    }
+
+    /** @param row the number of the set's first row */
+    record RuleSet(int row, SetBookingRules command) {}
+
+    private RuleTable(SheetFile.Table table, ImportJob job, CellReader cells) {
+        this.job = job;
+        this.cells = cells;
+        this.dates = new DayRangeCells(table, cells);
+        this.groups = new PlaceRowGroups(job);
+    }
+
+    /** Returns the sets of rules in a table. Problems are reported to {@code cells}. */
+    static Map<Target, RuleSet> read(SheetFile.Table table, ImportJob job, CellReader cells) {
+        Optional<String> refusal = checkColumns(table);
+        if (refusal.isPresent()) {
+            cells.reportProblem(refusal.get());
+            return Map.of();
+        }
+        var parser = new RuleTable(table, job, cells);
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            if (!cells.isSkipped(line)
+                    && parser.sets.size() <= PlaceRecord.NUMBERS_MAX) { // the caller reports the limit
+                parser.command(line).ifPresent(command -> parser.add(line, command));
+            }
+            parser.previous = Optional.of(line);
+        }
+        parser.groups.groupRows();
+        return parser.sets;
+    }
+
+    /** An unknown column may hold the place, group or days. Ignoring it would apply its rules too widely. */
+    private static Optional<String> checkColumns(SheetFile.Table table) {
+        if (!table.columns().contains(VALUE.name())) {
+            return Optional.of("no column has the title 'value'");
+        }
+        boolean isComplete = TARGET_COLUMNS.stream().map(Column::name).allMatch(table.columns()::contains);
+        if (isComplete) {
+            return Optional.empty();
+        }
+        return table.lines().stream()
+                .flatMap(line -> line.unknownCells().keySet().stream())
+                .findFirst()
+                .map(title -> "the unknown column '" + title + "' may say where the rules apply: map or ignore it");
+    }
+
+    private Optional<SetBookingRules> command(SheetFile.Line line) {
+        int problems = cells.problemCount();
+        var values = new TreeMap<BookingRule, Integer>();
+        var texts = new TreeMap<BookingRule, String>();
+        BookingRule rule = RULES.get(Column.key(line.cell(RULE)));
+        if (rule == null) {
+            cells.reportProblem(line, RULE, "'" + line.cell(RULE) + "' is not the name of a rule, such as minutes_max");
+        } else if (rule.kind() == BookingRule.Kind.TEXT) {
+            texts.put(rule, cells.text(line, VALUE, any -> Optional.empty()).orElse(""));
+        } else {
+            number(line, rule).ifPresent(value -> values.put(rule, value));
+        }
+        String explanation = cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse("");
+        int problemsBeforeDays = cells.problemCount();
+        var terms = new RuleTerms(texts, days(line), weekdays(line), explanation);
+        if (cells.problemCount() > problemsBeforeDays
+                || terms.days().stream().anyMatch(days -> days.last().isBefore(days.first()))) {
+            groups.markDaysUnknown(line);
+        }
+        var input = new SetBookingRules(scope(line), values, terms);
+        groups.add(line, () -> Stream.of(TypedText.key(input.scope().group()) + " " + terms.days() + terms.weekdays()));
+        return cells.problemCount() == problems ? validate(line, input) : Optional.empty();
+    }
+
+    private Optional<SetBookingRules> validate(SheetFile.Line line, SetBookingRules input) {
+        return switch (BookingSettings.validate(input)) {
+            case Result.Ok<SetBookingRules> ok -> Optional.of(ok.value());
+            case Result.Failed<SetBookingRules> failed -> {
+                cells.reportProblem(line.row(), "", Problem.of(failed.failure()).text());
+                yield Optional.empty();
+            }
+        };
+    }
+
+    private Optional<Integer> number(SheetFile.Line line, BookingRule rule) {
+        String cell = line.cell(VALUE);
+        if (rule.kind() == BookingRule.Kind.NUMBER) {
+            return cells.number(line, VALUE, rule.min(), rule.max());
+        }
+        boolean isFlag = rule.kind() == BookingRule.Kind.FLAG;
+        Optional<Integer> value = isFlag
+                ? CellReader.parseBoolean(cell).map(yes -> yes ? 1 : 0)
+                : TimeCells.parseMinutes(cell).stream().boxed().findFirst();
+        if (value.isEmpty()) {
+            cells.reportProblem(
+                    line, VALUE, "'" + cell + "' must be " + (isFlag ? "yes or no" : "a time, such as 08:00"));
+        }
+        return value;
+    }
+
+    private Optional<RuleTerms.Days> days(SheetFile.Line line) {
+        return line.cell(DayRangeCells.FIRST_DAY).isEmpty()
+                        && line.cell(DayRangeCells.LAST_DAY).isEmpty()
+                ? Optional.empty()
+                : dates.day(line, DayRangeCells.FIRST_DAY)
+                        .flatMap(first ->
+                                dates.day(line, DayRangeCells.LAST_DAY).map(last -> new RuleTerms.Days(first, last)));
+    }
+
+    private List<DayOfWeek> weekdays(SheetFile.Line line) {
+        String cell = line.cell(WEEKDAYS);
+        if (cell.isEmpty()) {
+            return List.of();
+        }
+        List<DayOfWeek> days = TimeCells.parseWeekdays(cell);
+        if (days.isEmpty()) {
+            cells.reportProblem(line, WEEKDAYS, "'" + cell + "' must be days of the week, such as Saturday, Sunday");
+        }
+        return days;
+    }
+
+    private static String cell(List<DayOfWeek> weekdays) {
+        return weekdays.stream()
+                .map(day -> day.getDisplayName(TextStyle.FULL, Locale.ENGLISH))
+                .collect(Collectors.joining(", "));
+    }
+
+    private Scope scope(SheetFile.Line line) {
+        int problems = cells.problemCount();
+        String branch = line.cell(SeatTable.BRANCH);
+        if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
+            cells.reportProblem(
+                    line, SeatTable.BRANCH, "repeat the branch in each row, and put rules for all seats first");
+        } else {
+            previous.flatMap(above -> findMergedCell(above, line))
+                    .ifPresent(column -> cells.reportProblem(
+                            line, column, "repeat this cell in each row, or put the more general rules first"));
+        }
+        hasSeenBranch |= !branch.isEmpty();
+        if (cells.problemCount() > problems) {
+            groups.markPlaceUnknown(line);
+            groups.markDaysUnknown(line);
+        }
+        return new Scope(
+                branch,
+                cells.text(line, SeatTable.AREA, any -> Optional.empty()).orElse(""),
+                cells.text(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
+    }
+
+    /** Finds a cell that may be merged with the one above. Reading it as empty would apply the rule too widely. */
+    private static Optional<Column> findMergedCell(SheetFile.Line above, SheetFile.Line line) {
+        List<Column> changed = Stream.concat(TARGET_COLUMNS.stream(), Stream.of(WEEKDAYS))
+                .filter(column -> !line.cell(column).equals(above.cell(column)))
+                .toList();
+        return changed.stream().map(line::cell).allMatch(String::isEmpty)
+                ? changed.stream().findFirst()
+                : Optional.empty();
+    }
+
+    /** Adds a row's rule to the earlier rows of the same target. */
+    private void add(SheetFile.Line line, SetBookingRules rule) {
+        Scope scope = storedNames.computeIfAbsent(
+                rule.scope(),
+                input -> job.read(state -> state.places().find(input).orElse(input)));
+        var target = new Target(scope, rule.terms().days(), rule.terms().weekdays());
+        cells.requireUnique(line, RULE, target + Column.key(line.cell(RULE)));
+        RuleSet earlier = sets.getOrDefault(target, new RuleSet(line.row(), rule));
+        var values = new TreeMap<>(earlier.command().values());
+        values.putAll(rule.values());
+        var texts = new TreeMap<>(earlier.command().terms().texts());
+        texts.putAll(rule.terms().texts());
+        List<String> explanations = Stream.of(earlier.command(), rule)
+                .map(each -> each.terms().explanation())
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
+        if (explanations.size() > 1) {
+            cells.reportProblem(line, EXPLANATION, "an earlier row for " + target.title() + " has another explanation");
+        }
+        var terms = new RuleTerms(
+                texts, target.days(), target.weekdays(), explanations.isEmpty() ? "" : explanations.getFirst());
+        sets.put(target, new RuleSet(earlier.row(), new SetBookingRules(scope, values, terms)));
+    }
+
+    /** Returns the rules and their explanation by name, for the preview. */
+    static Map<String, String> fields(Map<BookingRule, Integer> values, RuleTerms terms) {
+        Map<String, String> fields = valueCells(values, terms);
+        if (!terms.explanation().isEmpty()) {
+            fields.put(EXPLANATION.name(), terms.explanation());
+        }
+        return fields;
+    }
+
+    private static Map<String, String> valueCells(Map<BookingRule, Integer> values, RuleTerms terms) {
+        Map<String, String> all = new LinkedHashMap<>();
+        values.forEach((rule, value) -> all.put(
+                rule.field(),
+                switch (rule.kind()) {
+                    case TIME_OF_DAY -> ClockTime.format(value);
+                    case FLAG -> value > 0 ? "yes" : "no";
+                    case NUMBER, TEXT -> value.toString();
+                }));
+        terms.texts().forEach((rule, text) -> all.put(rule.field(), text));
+        return all;
+    }
+
+    /** Returns the titles and rows of an export. The last column, for weekdays, is there only if a rule has some. */
+    static List<List<String>> rows(List<BookingRules> all) {
+        List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().columnNames()));
+        var generalFirst = Comparator.comparing(BookingRules::scope)
+                .thenComparing(ruleSet -> ruleSet.terms().days().isPresent())
+                .thenComparing(ruleSet -> !ruleSet.terms().weekdays().isEmpty());
+        for (BookingRules ruleSet : all.stream().sorted(generalFirst).toList()) {
+            Scope scope = ruleSet.scope();
+            RuleTerms terms = ruleSet.terms();
+            String first = terms.days().map(days -> days.first().toString()).orElse("");
+            String last = terms.days().map(days -> days.last().toString()).orElse("");
+            valueCells(ruleSet.values(), terms)
+                    .forEach((rule, value) -> rows.add(List.of(
+                            scope.branch(),
+                            scope.area(),
+                            scope.group(),
+                            first,
+                            last,
+                            rule,
+                            value,
+                            terms.explanation(),
+                            cell(terms.weekdays()))));
+        }
+        boolean hasWeekdays =
+                all.stream().anyMatch(ruleSet -> !ruleSet.terms().weekdays().isEmpty());
+        return hasWeekdays
+                ? rows
+                : rows.stream().map(row -> row.subList(0, row.size() - 1)).toList();
+    }
+}

@@ -1,0 +1,118 @@
+package dlsms.feature.imports.table;
+
+import static dlsms.feature.imports.table.SeatTable.ACTIVE;
+import static dlsms.feature.imports.table.SeatTable.AREA;
+import static dlsms.feature.imports.table.SeatTable.BRANCH;
+import static dlsms.feature.imports.table.SeatTable.LABEL;
+import static dlsms.feature.imports.table.SeatTable.NUMBER;
+
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.TypedText;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.ProductMapping;
+import dlsms.integration.sheet.SheetFile;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides from the values what a title with several meanings stands for, unless the user has mapped it. */
+final class AmbiguousTitles {
+
+    /** What a row's "Seat number" matches among the seats of its branch and area. */
+    private enum Match {
+        NOTHING,
+        ID,
+        LABEL,
+        SAME_SEAT,
+        TWO_SEATS
+    }
+
+    private AmbiguousTitles() {}
+
+    static SheetFile resolve(SheetFile.Table file, ImportJob job) {
+        SheetFile.Table table = hasOtherStatus(file, job.mapping()) ? file.withColumnRenamed(ACTIVE, "") : file;
+        return unmappedTitle(table, NUMBER, job.mapping())
+                .filter(title -> !Column.key(title).equals(NUMBER.name()))
+                .map(title -> resolveSeatNumber(table, title, job))
+                .orElse(table);
+    }
+
+    private static Optional<String> unmappedTitle(SheetFile.Table table, Column column, Mapping mapping) {
+        if (mapping.columns().containsValue(column.name())) {
+            return Optional.empty();
+        }
+        return table.titles().keySet().stream()
+                .filter(title -> table.titles().get(title).equals(column.name()))
+                .findFirst();
+    }
+
+    /** Returns whether the "Status" of seats is about something else, such as being occupied. */
+    private static boolean hasOtherStatus(SheetFile.Table table, Mapping mapping) {
+        return unmappedTitle(table, ACTIVE, mapping)
+                        .map(Column::key)
+                        .filter(ACTIVE.fallbackTitles()::contains)
+                        .isPresent()
+                && table.product().map(ProductMapping::titles).orElse(List.of()).isEmpty()
+                && mapping.words().stream().noneMatch(word -> word.column().equals(ACTIVE.name()))
+                && table.lines().stream()
+                        .noneMatch(line ->
+                                ActiveStatusWords.parse(line.cell(ACTIVE)).isPresent());
+    }
+
+    private static SheetFile resolveSeatNumber(SheetFile.Table table, String title, ImportJob job) {
+        SheetFile.Table mapped = job.mapping().applyTo(table);
+        Set<Match> matches = findMatches(mapped, job.read(state -> List.copyOf(state.seats())));
+        boolean canBeLabels = !mapped.columns().contains(LABEL.name());
+        boolean canBeIds = !matches.contains(Match.NOTHING) && !matches.contains(Match.LABEL);
+        if (canBeLabels && !canBeIds && !matches.contains(Match.ID)) {
+            return table.withColumnRenamed(NUMBER, LABEL.name());
+        }
+        if (!matches.contains(Match.TWO_SEATS) && (canBeIds || !canBeLabels)) {
+            return table;
+        }
+        return new SheetFile.Unreadable(
+                "'" + title + "' can hold the labels of seats or their internal numbers: map it to 'label' or 'number'",
+                table.withColumnRenamed(NUMBER, "").titles());
+    }
+
+    private static Set<Match> findMatches(SheetFile.Table table, List<Seat> seats) {
+        var byId = seats.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
+        var byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.label())));
+        Set<Match> matches = EnumSet.noneOf(Match.class);
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            String cell = line.cell(NUMBER);
+            if (!cell.isEmpty()) {
+                String number = MangledNumbers.repairNumber(cell);
+                matches.add(match(
+                        line,
+                        Optional.ofNullable(byId.get(number)).filter(seat -> isInPlace(seat, line)),
+                        byLabel.getOrDefault(TypedText.key(cell), byLabel.getOrDefault(number, List.of())).stream()
+                                .filter(seat -> isInPlace(seat, line))
+                                .toList()));
+            }
+        }
+        return matches;
+    }
+
+    private static Match match(SheetFile.Line line, Optional<Seat> withId, List<Seat> withLabel) {
+        if (withId.isEmpty()) {
+            return withLabel.isEmpty() ? Match.NOTHING : Match.LABEL;
+        }
+        String label = line.cell(LABEL);
+        if (withLabel.isEmpty()
+                || !label.isEmpty()
+                        && TypedText.areEquivalent(label, withId.get().label())) {
+            return Match.ID;
+        }
+        return withLabel.equals(List.of(withId.get())) ? Match.SAME_SEAT : Match.TWO_SEATS;
+    }
+
+    private static boolean isInPlace(Seat seat, SheetFile.Line line) {
+        return (line.cell(BRANCH).isEmpty() || TypedText.areEquivalent(line.cell(BRANCH), seat.branch()))
+                && (line.cell(AREA).isEmpty() || TypedText.areEquivalent(line.cell(AREA), seat.area()));
+    }
+}

@@ -1,0 +1,267 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.ErrorValues;
+import dlsms.integration.sheet.ExtraCellDetector;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.TimeCells;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Reads the cells of a table and collects their problems. Not thread-safe. */
+public final class CellReader {
+
+    private static final Set<String> YES = Set.of(
+            "yes",
+            "y",
+            "true",
+            "t",
+            "1",
+            "x",
+            "on",
+            "ja",
+            "j",
+            "wahr",
+            "w",
+            "an",
+            "是",
+            "有",
+            "真",
+            "对",
+            "√",
+            "✓",
+            "✔",
+            "☑",
+            "oui",
+            "vrai",
+            "sí",
+            "sì",
+            "si",
+            "verdadero",
+            "vero",
+            "sim",
+            "verdadeiro",
+            "waar");
+
+    private static final Set<String> NO = Set.of(
+            "no", "n", "false", "f", "0", "off", "none", "nein", "falsch", "aus", "否", "无", "没有", "假", "错", "×", "✗",
+            "✘", "☐", "-", "–", "—", "non", "faux", "falso", "não", "nee", "onwaar");
+
+    /** Matches what a lookup formula gives for an empty cell. */
+    private static final Pattern ZERO = Pattern.compile("0(?:[.,]0+)?");
+
+    /**
+     * The text columns in which 0 can be meant, as for a ground floor. {@link dlsms.feature.imports.people.PeopleTable}
+     * checks the groups.
+     */
+    private static final Set<String> COLUMNS_ALLOWING_ZERO = Set.of("area", "label", "key", "group");
+
+    public static final String ZERO_PROBLEM =
+            "is what a lookup formula gives for an empty cell: correct it, or empty the cell";
+
+    /** Unicode's replacement character, which marks bytes that could not be decoded. */
+    private static final char REPLACEMENT_CHARACTER = '\ufffd';
+
+    private final List<ImportReport.Problem> problems = new ArrayList<>();
+    private final RowsByKey firstRows = new RowsByKey();
+    private int problemCount;
+
+    private final Calendars calendars;
+    private final SkippedRows skipped;
+
+    /** @param calendars the source of each place's time zone */
+    public CellReader(Calendars calendars) {
+        this(calendars, new SkippedRows(false));
+    }
+
+    /** @param skipped receives all problems, and knows the shifted rows, which are the first problems */
+    CellReader(Calendars calendars, SkippedRows skipped) {
+        this.calendars = calendars;
+        this.skipped = skipped;
+        skipped.shifted().forEach(row -> reportProblem(row, "", ExtraCellDetector.ERROR_MESSAGE));
+    }
+
+    /** Returns whether the row must not be read. It still counts for what is inferred from the whole table. */
+    public boolean isSkipped(SheetFile.Line line) {
+        return skipped.contains(line);
+    }
+
+    /** Declares that the rows with the same key can only be imported together. */
+    public void addToGroup(SheetFile.Line line, String key) {
+        skipped.addToGroup(line.row(), key);
+    }
+
+    /** Returns the first {@link ImportReport#LISTED_MAX} problems, ordered by row. */
+    public List<ImportReport.Problem> problems() {
+        keepFirstProblems();
+        return List.copyOf(problems);
+    }
+
+    public int problemCount() {
+        return problemCount;
+    }
+
+    public void reportProblem(SheetFile.Line line, Column column, String text) {
+        String cell = line.cell(column);
+        reportProblem(
+                line.row(),
+                column.name(),
+                ErrorValues.isError(cell) ? "'" + cell + "' " + ErrorValues.ERROR_MESSAGE : text);
+    }
+
+    /** Reports a table-level problem. */
+    public void reportProblem(String text) {
+        reportProblem(0, "", text);
+    }
+
+    public void reportProblem(int row, String column, String text) {
+        problemCount += 1;
+        problems.add(new ImportReport.Problem(row, column, ImportReport.abbreviate(text)));
+        skipped.recordProblem(problems.getLast());
+        if (problems.size() > 2 * ImportReport.LISTED_MAX) {
+            keepFirstProblems();
+        }
+    }
+
+    private void keepFirstProblems() {
+        problems.sort(Comparator.comparing(ImportReport.Problem::row));
+        problems.subList(Math.min(ImportReport.LISTED_MAX, problems.size()), problems.size())
+                .clear();
+    }
+
+    /** Returns a cell's validated text, or empty if the cell is blank. */
+    public Optional<String> text(SheetFile.Line line, Column column, TextRule rule) {
+        return text(line, column, rule::problem);
+    }
+
+    /** @param problemOf returns an error message for an invalid value, or empty for a valid value */
+    public Optional<String> text(SheetFile.Line line, Column column, Function<String, Optional<String>> problemOf) {
+        return Optional.of(validate(line, column, problemOf.apply(line.cell(column))))
+                .filter(cell -> !cell.isEmpty());
+    }
+
+    /** Returns a required cell's text, and reports a problem if the cell is empty or invalid. */
+    public String required(SheetFile.Line line, Column column, TextRule rule) {
+        return validate(line, column, rule.problemIfRequired(line.cell(column)));
+    }
+
+    private String validate(SheetFile.Line line, Column column, Optional<String> problem) {
+        String cell = line.cell(column);
+        problem.or(() -> corruption(column, cell).map(why -> "'" + cell + "' " + why))
+                .ifPresent(text -> reportProblem(line, column, text));
+        return cell;
+    }
+
+    /** Returns the problem if a cell holds the result of a failed formula, or a letter that could not be decoded. */
+    private static Optional<String> corruption(Column column, String cell) {
+        // An existing ID or card may look like an error value, so Digits checks these two columns.
+        if (ErrorValues.isError(cell) && column != PeopleColumns.STUDENT_ID && column != PeopleColumns.CARD) {
+            return Optional.of(ErrorValues.ERROR_MESSAGE);
+        }
+        if (!COLUMNS_ALLOWING_ZERO.contains(column.name()) && ZERO.matcher(cell).matches()) {
+            return Optional.of(ZERO_PROBLEM);
+        }
+        return cell.indexOf(REPLACEMENT_CHARACTER) < 0
+                ? Optional.empty()
+                : Optional.of("has a letter that can't be read: save the file once more");
+    }
+
+    /** Reads a required whole number, or reports a problem. */
+    public Optional<Integer> number(SheetFile.Line line, Column column, int min, int max) {
+        String cell = line.cell(column);
+        Optional<Integer> number = Optional.of(TypedText.clean(cell))
+                .filter(text -> !text.matches("[1-9][0-9]*[.,]000")) // 1.000 can be one or a thousand
+                .map(MangledNumbers::repairNumber)
+                .filter(text -> text.matches("[0-9]{1,9}"))
+                .map(Integer::valueOf)
+                .filter(value -> value >= min && value <= max);
+        if (number.isEmpty()) {
+            reportProblem(
+                    line, column, "'" + cell + "' must be a number from " + min + " to " + max + ", in digits only");
+        }
+        return number;
+    }
+
+    public Optional<Boolean> parseBoolean(SheetFile.Line line, Column column) {
+        if (line.cell(column).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Boolean> answer = parseBoolean(line.cell(column));
+        if (answer.isEmpty()) {
+            reportProblem(line, column, "'" + line.cell(column) + "' is neither yes nor no");
+        }
+        return answer;
+    }
+
+    /** Parses a cell as yes or no. Returns empty if it is neither. */
+    public static Optional<Boolean> parseBoolean(String cell) {
+        String answer = TypedText.clean(cell).toLowerCase(Locale.ROOT);
+        return YES.contains(answer) || NO.contains(answer) ? Optional.of(YES.contains(answer)) : Optional.empty();
+    }
+
+    /**
+     * Parses a local date and time.
+     *
+     * @param isEnd whether a date without a time means the end of that day rather than its start
+     */
+    Optional<Instant> moment(SheetFile.Line line, Column column, Function<LocalDateTime, Instant> zone, boolean isEnd) {
+        String cell = line.cell(column);
+        Optional<Instant> moment = TimeCells.parseDateTime(cell, isEnd).map(zone);
+        if (moment.isEmpty() && !cell.isEmpty()) {
+            reportProblem(line, column, "'" + cell + "' is no time, such as 2026-12-24 08:00");
+        }
+        return moment;
+    }
+
+    /** Returns the conversion from local time in the cell's time zone, or in the place's if the cell is empty. */
+    Function<LocalDateTime, Instant> zone(SheetFile.Line line, Column column, Scope place) {
+        String cell = line.cell(column);
+        if (!cell.isEmpty()) {
+            try {
+                ZoneId named = ZoneId.of(cell);
+                return time -> time.atZone(named).toInstant();
+            } catch (DateTimeException e) {
+                reportProblem(line, column, "'" + cell + "' is not a time zone, such as Europe/Berlin");
+            }
+        }
+        return zone(place)::toInstant;
+    }
+
+    private ZoneOffsets zone(Scope input) {
+        return calendars.all().stream()
+                .map(OpeningHours::scope)
+                .filter(place -> TypedText.areEquivalent(place.branch(), input.branch())
+                        && TypedText.areEquivalent(place.area(), input.area()))
+                .findFirst()
+                .map(calendars::at)
+                .orElseGet(() ->
+                        input.area().isEmpty() ? calendars.at(input) : calendars.at(new Scope(input.branch(), "")))
+                .zone();
+    }
+
+    /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */
+    public void requireUnique(SheetFile.Line line, Column column, String key) {
+        if (!key.isEmpty() && !ErrorValues.isError(line.cell(column))) {
+            int before = firstRows.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
+            if (before > 0) {
+                reportProblem(line, column, "'" + line.cell(column) + "' stands in row " + before + " already");
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dlsms.feature.imports.table;
+
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.DateTimeCells;
+import dlsms.integration.sheet.SheetFile;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the first and last days of loans and rules. Not thread-safe. */
+public final class DayRangeCells {
+
+    public static final Column FIRST_DAY = Column.of(
+                    "first_day",
+                    "Start",
+                    "Start date",
+                    "From",
+                    "Valid from",
+                    "Checkout date",
+                    "Erster Tag",
+                    "Von",
+                    "Beginn",
+                    "Gültig ab",
+                    "开始日期")
+            .asDates();
+    public static final Column LAST_DAY = Column.of(
+                    "last_day",
+                    "End",
+                    "End date",
+                    "To",
+                    "Until",
+                    "Valid until",
+                    "Due",
+                    "Due date",
+                    "Letzter Tag",
+                    "Bis",
+                    "Ende",
+                    "Gültig bis",
+                    "Fällig am",
+                    "结束日期",
+                    "到期日")
+            .asDates();
+
+    private final DateTimeCells moments;
+    private final CellReader cells;
+
+    public DayRangeCells(SheetFile.Table table, CellReader cells) {
+        this.moments = new DateTimeCells(table.lines().stream()
+                .flatMap(line -> Stream.of(FIRST_DAY, LAST_DAY).map(line::cell)));
+        this.cells = cells;
+    }
+
+    /** Reads a required date, or reports a problem. A time of day after it is ignored. */
+    public Optional<LocalDate> day(SheetFile.Line line, Column column) {
+        String cell = line.cell(column);
+        Optional<LocalDate> day = moments.parse(cell)
+                .filter(moment -> moment.offset().isEmpty()) // the library's date may be a different one
+                .flatMap(DateTimeCells.ParsedDateTime::date);
+        if (day.isEmpty()) {
+            String why = moments.errorMessage(cell)
+                    .orElse(DateCells.isAmbiguous(cell) ? "can be two dates" : "is not a local date");
+            cells.reportProblem(
+                    line,
+                    column,
+                    (cell.isEmpty() ? "the date is missing" : "'" + cell + "' " + why) + ": write it like 2026-12-24");
+        }
+        return day;
+    }
+}

@@ -1,0 +1,32 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.Decision;
+import dlsms.core.rules.DisplacedRequests;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Counts the requests that an import's commands would displace, each once. Not thread-safe. */
+public final class DisplacedCounter {
+
+    private final Set<Integer> drawEntries = new HashSet<>();
+    private final Set<WaitlistId> waitlistEntries = new HashSet<>();
+    private final Set<WaitlistId> offers = new HashSet<>();
+
+    public void add(ImportJob job, Decision decision) {
+        DisplacedRequests displaced = job.read(state -> DisplacedRequests.of(state, job.now(), decision.events()));
+        drawEntries.addAll(displaced.drawEntryNumbers());
+        waitlistEntries.addAll(displaced.waitlistEntryIds());
+        decision.events().stream().flatMap(event -> event.changed().stream()).forEach(changed -> {
+            if (changed.cause() == Cause.OFFER_OVER && changed.record() instanceof WaitlistEntry entry) {
+                offers.add(entry.id());
+            }
+        });
+    }
+
+    public ImportReport.Displaced counts() {
+        return new ImportReport.Displaced(drawEntries.size(), waitlistEntries.size(), offers.size());
+    }
+}

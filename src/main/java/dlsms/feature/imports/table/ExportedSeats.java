@@ -1,0 +1,71 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.value.TypedText;
+import dlsms.integration.sheet.SheetFile;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Allows importing another cluster's export of seats, whose numbers are unknown here. Seats are numbered in the order
+ * in which they are added, so they keep their numbers.
+ */
+final class ExportedSeats {
+
+    private ExportedSeats() {}
+
+    /** Removes the unknown numbers from a complete export. Other tables are unchanged. */
+    static SheetFile.Table withoutNewNumbers(SheetFile.Table file, int seatCount) {
+        if (!isCompleteExport(file)) {
+            return file;
+        }
+        Set<List<String>> all = file.lines().stream()
+                .map(line -> key(line, line.cell(SeatTable.LABEL)))
+                .collect(Collectors.toSet());
+        Set<List<String>> earlier = new HashSet<>();
+        Map<Integer, String> newLabelsByRow = new HashMap<>();
+        int number = 0;
+        for (SheetFile.Line line : file.lines()) {
+            number += 1;
+            String label = line.cell(SeatTable.LABEL);
+            boolean isRepeated = !earlier.add(key(line, label));
+            boolean isRetired =
+                    CellReader.parseBoolean(line.cell(SeatTable.RETIRED)).orElse(false);
+            if (label.isEmpty() || isRepeated && isRetired) { // without its number, the row needs a unique label
+                label = Integer.toString(number);
+                while (all.contains(key(line, label))) {
+                    label += "a";
+                }
+            }
+            if (number > seatCount) {
+                newLabelsByRow.put(line.row(), label);
+            }
+        }
+        return file.map(line -> newLabelsByRow.containsKey(line.row())
+                ? line.with(SeatTable.NUMBER, "").with(SeatTable.LABEL, newLabelsByRow.get(line.row()))
+                : line);
+    }
+
+    /** Other lists may be numbered from 1 too, but they have no column for retired seats. */
+    static boolean isCompleteExport(SheetFile.Table file) {
+        int number = 0;
+        for (SheetFile.Line line : file.lines()) {
+            number += 1;
+            if (!MangledNumbers.repairNumber(line.cell(SeatTable.NUMBER)).equals(Integer.toString(number))) {
+                return false;
+            }
+        }
+        return file.columns().contains(SeatTable.RETIRED.name());
+    }
+
+    private static List<String> key(SheetFile.Line line, String label) {
+        ImportJob.checkCancelled();
+        return Stream.of(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA), label)
+                .map(TypedText::key)
+                .toList();
+    }
+}

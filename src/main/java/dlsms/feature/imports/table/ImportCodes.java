@@ -1,0 +1,49 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.UserId;
+import dlsms.integration.auth.OneTimeCodes;
+import dlsms.service.Gateway;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The one-time codes of the accounts that one import creates. They are derived from the cluster's secret, the importing
+ * user and the import's id. So they are never stored, but any node can show them again to that user.
+ */
+public final class ImportCodes {
+
+    private final OneTimeCodes codes;
+    private final String seed;
+
+    public ImportCodes(Gateway gateway, UserId importer, String importId) {
+        this.codes = new OneTimeCodes(gateway.clusterSecret());
+        // Older releases use only the id, and an import that began on such a node may be retried on this one.
+        this.seed = gateway.has(Behaviour.IMPORT_CODES_PER_IMPORTER) ? importer.value() + "\n" + importId : importId;
+    }
+
+    /** Returns the hash to store in a new account. */
+    public String hash(String studentId) {
+        return codes.hash(codes.create(seed, studentId), studentId);
+    }
+
+    /**
+     * Returns the codes of those users who got theirs from this import and have not used or replaced it. Omits users
+     * who have been given a role, which may exceed the importer's.
+     */
+    public List<ImportReport.AccountCode> codesFor(Stream<User> users) {
+        return users.filter(user -> !user.isPrivileged())
+                .flatMap(user -> codesFor(user).stream())
+                .toList();
+    }
+
+    private Optional<ImportReport.AccountCode> codesFor(User user) {
+        return user.details()
+                .signInCode()
+                .flatMap(stored -> Optional.of(codes.create(seed, user.studentId()))
+                        .filter(code -> codes.matches(code, user.studentId(), stored.hash()))
+                        .map(code -> new ImportReport.AccountCode(user.studentId(), user.name(), code)));
+    }
+}

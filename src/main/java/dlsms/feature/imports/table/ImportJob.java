@@ -1,0 +1,229 @@
+package dlsms.feature.imports.table;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.Decision;
+import dlsms.core.rules.LibraryRules;
+import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.SkippedRowsFile;
+import dlsms.service.Call;
+import dlsms.service.CallTimeouts;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * One import or preview, as seen by the code that performs it on the thread of the {@link ImportQueue}. Its reads and
+ * writes block, and end the job if they fail. Other threads may use only its accessors.
+ */
+public final class ImportJob {
+
+    /** The number of rows in one log entry, and in one read. It keeps the main loop free for reservations. */
+    public static final int BATCH_ROWS = 500;
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+    private final Gateway gateway;
+    private final Call call;
+    private final boolean isSmall;
+    private final Mapping mapping;
+    private SkippedRows skipped;
+    private Upload upload;
+    private long lastIndex;
+    private volatile ImportProgress progress = ImportProgress.WAITING;
+
+    ImportJob(Gateway gateway, Call call, Upload upload) {
+        this(gateway, call, upload, upload.isSmall());
+    }
+
+    /** Creates a job for a large export, which has no file to read. */
+    ImportJob(Gateway gateway, Call call) {
+        this(gateway, call, new Upload(ByteString.EMPTY, ""), false);
+    }
+
+    private ImportJob(Gateway gateway, Call call, Upload upload, boolean isSmall) {
+        String id = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
+        this.gateway = gateway;
+        // Each step has its own timeout, independent of the caller's connection.
+        this.call = new Call(call.actor(), id, CallTimeouts.MAX, call.freshness());
+        this.upload = upload;
+        this.mapping = upload.mapping();
+        this.skipped = new SkippedRows(upload.invalidRows() != Upload.InvalidRows.REFUSE);
+        this.isSmall = isSmall;
+    }
+
+    /** Ends a job with a failure. */
+    public static final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final transient Failure failure;
+
+        public Stopped(Failure failure) {
+            super(null, null, false, false);
+            this.failure = failure;
+        }
+    }
+
+    /** Performs the work, and records its end. Interrupting the thread stops it. */
+    <T> Result<T> run(Function<ImportJob, T> work) {
+        Result<T> result =
+                Result.failed(new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the import was stopped"));
+        try {
+            T value = work.apply(this);
+            result = new Result.Ok<>(value, lastIndex);
+        } catch (Stopped e) {
+            result = Result.failed(e.failure);
+        } catch (CancellationException e) {
+            return result;
+        } finally {
+            releaseFile();
+            skipped = new SkippedRows(false); // the queue remembers finished jobs
+            progress = progress.withResult(result);
+        }
+        return result;
+    }
+
+    /** Returns the caller's request id, or a random id if the call had none. */
+    public String id() {
+        return call.requestId();
+    }
+
+    Mapping mapping() {
+        return mapping;
+    }
+
+    public SkippedRows skipped() {
+        return skipped;
+    }
+
+    /** Returns a new collector for the problems of the job's table. */
+    public CellReader newCellReader(Calendars calendars) {
+        return new CellReader(calendars, skipped);
+    }
+
+    Instant now() {
+        return gateway.now();
+    }
+
+    boolean isSmall() {
+        return isSmall;
+    }
+
+    public UserId user() {
+        return call.actor().user();
+    }
+
+    ImportProgress progress() {
+        return progress;
+    }
+
+    /** Publishes the progress, and ends the job if it has been cancelled. */
+    public void reportProgress(ImportProgress.Step step, int rowsDone, int rowsTotal) {
+        checkCancelled();
+        progress = progress.withStep(step, rowsDone, rowsTotal);
+    }
+
+    public static void checkCancelled() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException();
+        }
+    }
+
+    /** Reads the uploaded file, and releases its memory unless rows may be copied from it. */
+    public SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
+        reportProgress(ImportProgress.Step.READING, 0, 0);
+        byte[] bytes = upload.file().toByteArray();
+        if (!skipped.isAllowed()) {
+            releaseFile();
+        }
+        return reader.apply(bytes, upload.charset());
+    }
+
+    /** Returns the file of the skipped rows, or empty if it would be too large. */
+    Optional<ByteString> copySkippedRows(SheetReader reader, SheetFile.Table table) {
+        reportProgress(ImportProgress.Step.READING, 0, 0);
+        boolean excel = upload.invalidRows() == Upload.InvalidRows.SKIP_TO_XLSX;
+        return new SkippedRowsFile(skipped::reason)
+                .copy(reader, upload.file().toByteArray(), upload.charset(), table, excel)
+                .map(ByteString::copyFrom);
+    }
+
+    private void releaseFile() {
+        upload = new Upload(ByteString.EMPTY, upload.encoding());
+    }
+
+    /** Runs a query on the main loop's thread. The query must be fast and must not return mutable state. */
+    public <R> R read(Function<LibraryState, R> query) {
+        // The first read has the caller's consistency. Later ones only need to follow it and the job's own writes.
+        return await(() -> gateway.read(lastIndex == 0 ? call : call.withLocalRead(lastIndex), query));
+    }
+
+    /** Returns what the rules would decide for a command now, without applying it. */
+    public Decision decide(LibraryCommand command) {
+        var rules = new LibraryRules(gateway.machine().policy());
+        return read(state -> rules.decide(state, call.actor(), gateway.now(), command));
+    }
+
+    /**
+     * Proposes a command.
+     *
+     * @param part identifies the command within the import, so that a retry of the import applies it only once
+     */
+    public void write(LibraryCommand command, String part) {
+        String request = UUID.nameUUIDFromBytes((id() + part).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        await(() -> gateway.propose(call.withRequestId(request), command, answer -> true));
+    }
+
+    /** Waits for a step. Repeats it while the node is overloaded, so that a rush of students only delays an import. */
+    private <R> R await(Supplier<CompletableFuture<Result<R>>> step) {
+        try {
+            while (true) {
+                checkRights();
+                switch (step.get().get()) {
+                    case Result.Ok<R> ok -> {
+                        lastIndex = ok.index();
+                        return ok.value();
+                    }
+                    case Result.Failed<R> failed
+                    when failed.failure() instanceof Failure.Busy busy && busy.retryMillis() > 0 ->
+                        Thread.sleep(RETRY_DELAY);
+                    case Result.Failed<R> failed -> throw new Stopped(failed.failure());
+                }
+            }
+        } catch (InterruptedException e) {
+            throw new CancellationException();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a step of an import failed", e);
+        }
+    }
+
+    /** Ends the job if its caller has lost rights since the call was admitted. User 0 has no account. */
+    private void checkRights() {
+        Rights admitted = call.actor().rights();
+        if (user().value() != 0
+                && !gateway.machine().rightsOf(user()).orElse(admitted).includes(admitted)) {
+            throw new Stopped(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dlsms.feature.imports.table;
+
+import dlsms.service.Failure;
+import dlsms.service.Result;
+import java.util.Optional;
+
+/**
+ * The progress of an import or of its preview.
+ *
+ * @param rowsDone the number of rows that have passed the current step
+ * @param rowsTotal the number of rows in the current step, or 0 if it is unknown
+ * @param counts the counts of the report, once the import is done
+ * @param failure the reason for {@link Step#FAILED}
+ */
+public record ImportProgress(
+        Step step, int rowsDone, int rowsTotal, Optional<ImportReport.Counts> counts, Optional<Failure> failure) {
+
+    static final ImportProgress WAITING = new ImportProgress(Step.WAITING, 0, 0, Optional.empty(), Optional.empty());
+
+    /** The steps of an import, which are documented in imports.proto. */
+    public enum Step {
+        WAITING,
+        READING,
+        CHECKING,
+        WRITING,
+        DONE,
+        FAILED
+    }
+
+    ImportProgress withStep(Step next, int done, int total) {
+        return new ImportProgress(next, done, total, counts, failure);
+    }
+
+    ImportProgress withResult(Result<?> result) {
+        return switch (result) {
+            case Result.Ok<?> ok ->
+                new ImportProgress(
+                        Step.DONE,
+                        rowsTotal,
+                        rowsTotal,
+                        ok.value() instanceof ImportReport report ? Optional.of(report.counts()) : counts,
+                        failure);
+            case Result.Failed<?> failed ->
+                new ImportProgress(Step.FAILED, rowsDone, rowsTotal, counts, Optional.of(failed.failure()));
+        };
+    }
+}

@@ -1,0 +1,274 @@
+package dlsms.feature.imports.table;
+
+import dlsms.net.gate.Limit;
+import dlsms.net.gate.Permit;
+import dlsms.net.gate.Permits;
+import dlsms.service.Call;
+import dlsms.service.CallTimeouts;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import dlsms.threads.Threads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a node's imports and previews one at a time, which bounds their memory and CPU. A preview stops when its caller
+ * has gone. An import continues, and its result is kept for the caller. Thread-safe.
+ */
+public final class ImportQueue {
+
+    /** The maximum number of jobs that are running or waiting. */
+    static final int JOBS_MAX = 16;
+
+    /** The number of imports that are remembered, counting small and large files separately. */
+    private static final int RETAINED_IMPORTS_MAX = 20;
+
+    private static final Duration RETENTION_MAX = Duration.ofDays(1);
+    private static final long POLL_INTERVAL_MILLIS = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImportQueue.class);
+
+    private final Gateway gateway;
+    private final Permits permits;
+    private final Semaphore largeJobPermit = new Semaphore(1, true);
+    // The forms that add a person or seats send small tables, and must not wait for minutes behind a large one.
+    private final Semaphore smallJobPermit = new Semaphore(1, true);
+    private final List<ImportJob> active = new ArrayList<>();
+    private final List<RetainedImport> retained = new ArrayList<>(); // oldest first
+
+    /** @param permits limits the memory of all uploaded and exported files */
+    public ImportQueue(Gateway gateway, Permits permits) {
+        this.gateway = gateway;
+        this.permits = permits;
+    }
+
+    /**
+     * An import that is running or has ended.
+     *
+     * @param fingerprint identifies the kind of import, its file and its options
+     * @param report the report without one-time codes, which {@link ImportCodes} can derive again, and without the
+     *     file of skipped rows, which a preview gives again
+     */
+    private record RetainedImport(
+            ImportJob job, List<?> fingerprint, Instant startedAt, CompletableFuture<Result<ImportReport>> report) {
+
+        /** Returns whether a retry should get this import's report instead of running again. */
+        boolean isReusableForRetry() {
+            return !report.isDone()
+                    || !report.isCompletedExceptionally()
+                            && report.join() instanceof Result.Ok<ImportReport> ok
+                            && ok.value().done();
+        }
+    }
+
+    /** Runs work that changes nothing. Only a failure is kept, because a slow HTTP response cannot report it. */
+    public synchronized <T> CompletableFuture<Result<T>> preview(
+            Call call, Upload upload, Function<ImportJob, T> work) {
+        return admit(upload.validate()).then(admitted -> {
+            var job = new ImportJob(gateway, call, upload);
+            return start(job, work, call.isCancelled()).whenComplete((result, error) -> {
+                if (result instanceof Result.Failed<T> failed
+                        && !call.isCancelled().getAsBoolean()) {
+                    retain(new RetainedImport(
+                            job,
+                            List.of(),
+                            gateway.now(),
+                            CompletableFuture.completedFuture(Result.failed(failed.failure()))));
+                }
+            });
+        });
+    }
+
+    /**
+     * Runs an export that may need as much memory as a large import. It stops when its caller has gone. It is refused
+     * rather than queued behind a large job, because an idle HTTP download would time out.
+     */
+    public synchronized CompletableFuture<Result<byte[]>> export(Call call, Function<ImportJob, byte[]> work) {
+        if (!active.stream().allMatch(ImportJob::isSmall)) {
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.Busy("largeTablesMax", Failure.Busy.UPLOAD_RETRY_MILLIS)));
+        }
+        return admit(Optional.empty()).then(admitted -> start(new ImportJob(gateway, call), work, call.isCancelled()));
+    }
+
+    /** Counts an exported file against the memory for spreadsheets until its call has ended, or refuses it. */
+    public Result<byte[]> holdDuringCall(Call call, Result<byte[]> exported) {
+        if (!(exported instanceof Result.Ok<byte[]> file)) {
+            return exported;
+        }
+        Permit permit = permits.acquireUpload();
+        permit.addBytes(file.value().length);
+        Optional<Limit> reached = permit.exceededByteLimit();
+        if (reached.isPresent()) {
+            permit.release();
+            return Result.failed(Failure.Busy.of(reached.get()));
+        }
+        runWhen(call.isCancelled(), new CompletableFuture<>(), permit::release);
+        return exported;
+    }
+
+    /** Runs an import that has no options, or its preview. */
+    public CompletableFuture<Result<ImportReport>> submit(
+            Call call, String kind, Upload upload, boolean validateOnly, Function<ImportJob, ImportReport> work) {
+        return submit(call, kind, upload, List.of(), validateOnly, work);
+    }
+
+    /**
+     * Runs an import or its preview. A retry of an import gets the report of the first attempt, which may still be
+     * running: importing the file again would change nothing and produce a misleading report.
+     *
+     * @param kind the kind of records, for the log
+     * @param options the other values that the result depends on. A retry has equal ones
+     */
+    public synchronized CompletableFuture<Result<ImportReport>> submit(
+            Call call,
+            String kind,
+            Upload upload,
+            List<?> options,
+            boolean validateOnly,
+            Function<ImportJob, ImportReport> work) {
+        if (validateOnly) {
+            return preview(call, upload, work);
+        }
+        List<?> fingerprint =
+                List.of(kind, upload.checksum(), upload.encoding(), upload.mapping(), upload.invalidRows(), options);
+        Optional<RetainedImport> earlier = retained(call, call.requestId())
+                .filter(each -> each.fingerprint().equals(fingerprint) && each.isReusableForRetry());
+        if (earlier.isPresent()) {
+            return earlier.get().report().thenApply(ImportQueue::markReplayed);
+        }
+        return admit(upload.validate()).then(admitted -> {
+            var job = new ImportJob(gateway, call, upload);
+            CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
+            holdAfterCall(call, upload.file().size(), report);
+            retain(new RetainedImport(
+                    job,
+                    fingerprint,
+                    gateway.now(),
+                    report.thenApply(result -> result.map(ImportReport::withoutCodesAndFile))));
+            return report.whenComplete((result, error) -> LOG.info(
+                    "event=import-ended kind={} user={} result={} rows={}",
+                    kind,
+                    job.user(),
+                    job.progress().step(),
+                    job.progress().rowsDone()));
+        });
+    }
+
+    /** Returns the progress of one of the caller's imports or running previews. */
+    public synchronized Result<ImportProgress> progress(Call call, String id) {
+        Optional<ImportJob> job = active.stream()
+                .filter(each -> matches(each, call, id))
+                .findFirst()
+                .or(() -> retained(call, id).map(RetainedImport::job));
+        return job.map(found -> Result.ok(found.progress()))
+                .orElseGet(() -> Result.failed(new Failure.ImportUnknown()));
+    }
+
+    private synchronized void retain(RetainedImport newest) {
+        retained.add(newest);
+        List<RetainedImport> sameSize = retained.stream()
+                .filter(each -> each.job().isSmall() == newest.job().isSmall())
+                .toList();
+        if (sameSize.size() > RETAINED_IMPORTS_MAX) {
+            retained.remove(sameSize.getFirst());
+        }
+    }
+
+    private Optional<RetainedImport> retained(Call call, String id) {
+        Instant oldest = gateway.now().minus(RETENTION_MAX);
+        retained.removeIf(each -> each.startedAt().isBefore(oldest));
+        return retained.reversed().stream()
+                .filter(each -> matches(each.job(), call, id))
+                .findFirst();
+    }
+
+    private static boolean matches(ImportJob job, Call call, String id) {
+        return job.id().equals(id) && job.user().equals(call.actor().user());
+    }
+
+    private static Result<ImportReport> markReplayed(Result<ImportReport> result) {
+        return result instanceof Result.Ok<ImportReport>(ImportReport report, Result.Basis basis)
+                ? new Result.Ok<>(report, new Result.Basis(basis.index(), true))
+                : result;
+    }
+
+    private Result<?> admit(Optional<Failure> failure) {
+        return active.size() < JOBS_MAX
+                ? Inputs.check(failure)
+                : Result.failed(new Failure.Busy("importsMax", Failure.Busy.UPLOAD_RETRY_MILLIS));
+    }
+
+    private <T> CompletableFuture<Result<T>> start(
+            ImportJob job, Function<ImportJob, T> work, BooleanSupplier isCancelled) {
+        active.add(job);
+        var result = new CompletableFuture<Result<T>>();
+        long endNanos = System.nanoTime() + CallTimeouts.LONG_RUNNING.toNanos();
+        return result.completeAsync(() -> run(job, work), task -> {
+            Thread thread = Threads.named("import").start(task);
+            runWhen(
+                    () -> isCancelled.getAsBoolean() || gateway.isClosed() || System.nanoTime() - endNanos > 0,
+                    result,
+                    thread::interrupt);
+        });
+    }
+
+    private <T> Result<T> run(ImportJob job, Function<ImportJob, T> work) {
+        try {
+            return job.run(same -> runWithPermit(job, work));
+        } finally {
+            synchronized (this) {
+                active.remove(job);
+            }
+        }
+    }
+
+    private <T> T runWithPermit(ImportJob job, Function<ImportJob, T> work) {
+        Semaphore jobPermit = job.isSmall() ? smallJobPermit : largeJobPermit;
+        try {
+            jobPermit.acquire();
+        } catch (InterruptedException e) {
+            throw new CancellationException();
+        }
+        try {
+            return work.apply(job);
+        } finally {
+            jobPermit.release();
+        }
+    }
+
+    /** Keeps a file counted against the memory for uploads if its import outlives the call, which has counted it. */
+    private void holdAfterCall(Call call, int bytes, CompletableFuture<?> job) {
+        Permit permit = permits.acquireUpload();
+        runWhen(call.isCancelled(), job, () -> permit.addBytes(bytes));
+        job.whenComplete((result, error) -> permit.release());
+    }
+
+    /** Polls a condition until the job has ended, and runs the action once if it becomes true. */
+    private static void runWhen(BooleanSupplier condition, CompletableFuture<?> job, Runnable action) {
+        CompletableFuture.delayedExecutor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (job.isDone()) {
+                        return;
+                    }
+                    if (condition.getAsBoolean()) {
+                        action.run();
+                    } else {
+                        runWhen(condition, job, action);
+                    }
+                });
+    }
+}

@@ -1,0 +1,242 @@
+package dlsms.feature.imports.table;
+
+import com.google.protobuf.ByteString;
+import dlsms.integration.sheet.Mapping;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * The result of an import by staff.
+ *
+ * @param format a description of how the file was read
+ * @param ignoredColumns the titles of unrecognized columns
+ * @param changes the first {@link #LISTED_MAX} changes
+ * @param problems the first {@link #LISTED_MAX} problems; any problem prevents the whole import
+ * @param done false if the file was only validated
+ * @param codes the one-time codes that let new users set a password
+ * @param columns how each column was interpreted
+ */
+public record ImportReport(
+        String format,
+        List<String> ignoredColumns,
+        List<Change> changes,
+        Counts counts,
+        List<Problem> problems,
+        boolean done,
+        List<AccountCode> codes,
+        Columns columns,
+        Review review,
+        Skipped skipped,
+        Displaced displaced) {
+
+    public ImportReport(
+            String format,
+            List<String> ignored,
+            List<Change> changes,
+            Counts counts,
+            List<Problem> problems,
+            boolean done,
+            List<AccountCode> codes,
+            Columns columns,
+            Review review) {
+        this(format, ignored, changes, counts, problems, done, codes, columns, review, Skipped.NONE, Displaced.NONE);
+    }
+
+    /**
+     * The invalid rows that were skipped on request.
+     *
+     * @param reasons the first {@link #LISTED_MAX} rows
+     * @param file all rows as a table that can be imported again
+     */
+    public record Skipped(List<Problem> reasons, ByteString file) {
+
+        static final Skipped NONE = new Skipped(List.of(), ByteString.EMPTY);
+    }
+
+    /** The numbers of draw entries and waitlist entries that the import displaces, and of offers that it withdraws. */
+    public record Displaced(int drawEntries, int waitlistEntries, int offers) {
+
+        static final Displaced NONE = new Displaced(0, 0, 0);
+    }
+
+    /**
+     * What staff should review in an import. None of it prevents the import.
+     *
+     * @param conflictCount the number of conflicts, including those that are not listed
+     * @param nameless the number of new or changed rows that are stored without a person
+     * @param missingOutside the number of missing reservations that lie outside the file's period
+     */
+    public record Review(List<Conflict> conflicts, int conflictCount, int leftOut, int nameless, int missingOutside) {
+
+        static final Review NONE = new Review(List.of(), 0, 0, 0);
+
+        public Review(List<Conflict> conflicts, int count, int leftOut, int nameless) {
+            this(conflicts, count, leftOut, nameless, 0);
+        }
+
+        public Review withMissingOutside(int missing) {
+            return new Review(conflicts, conflictCount, leftOut, nameless, missing);
+        }
+    }
+
+    /** A row that breaks a rule or can't be imported. */
+    public record Conflict(int row, String title, String text, boolean isLeftOut) {}
+
+    /**
+     * The columns of a table.
+     *
+     * @param titles maps each title to the name of the column that it was recognized as, or to an empty string
+     * @param known the names of all columns that this kind of table can have
+     * @param words the values of the columns that have few different ones
+     */
+    public record Columns(SequencedMap<String, String> titles, List<String> known, List<Mapping.Word> words) {
+
+        static final Columns NONE = new Columns(new LinkedHashMap<>(), List.of(), List.of());
+    }
+
+    /** The maximum number of changes or problems listed in a report. */
+    public static final int LISTED_MAX = 1_000;
+
+    /** The maximum length of a problem's text, which may quote a cell. */
+    private static final int TEXT_CHARS_MAX = 500;
+
+    /** The effect that importing has on a record. */
+    public enum Kind {
+        ADDED,
+        CHANGED,
+        /** The record exists but is not in the file. */
+        MISSING
+    }
+
+    /**
+     * @param row the spreadsheet's row number; 0 if the record is not in the file
+     * @param details a description of the change, such as {@code name: A → B}
+     * @param remark the warning with which {@code what} begins, if any
+     * @param fields the values that {@code what} lists, if it is such a list
+     */
+    public record Change(int row, Kind kind, String key, String details, String remark, List<Field> fields) {
+
+        public Change(int row, Kind kind, String key, String what) {
+            this(row, kind, key, what, "", List.of());
+        }
+
+        /** Compares the four components of release 0.4. The remark and the fields only repeat {@code what}. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Change change
+                    && row == change.row
+                    && kind == change.kind
+                    && key.equals(change.key)
+                    && details.equals(change.details);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(row, kind, key, details);
+        }
+    }
+
+    /** A new or changed value of a column or a rule. A value that is not set is empty. */
+    public record Field(String name, String before, String after) {}
+
+    /** The total counts, including changes and problems that the report does not list. */
+    public record Counts(int added, int changed, int unchanged, int missing, int problems, int skipped) {
+
+        public Counts(int added, int changed, int unchanged, int missing, int problems) {
+            this(added, changed, unchanged, missing, problems, 0);
+        }
+
+        private Counts with(int problemCount, int skippedCount) {
+            return new Counts(added, changed, unchanged, missing, problemCount, skippedCount);
+        }
+    }
+
+    /**
+     * @param row the spreadsheet's row number; 0 for the whole file
+     * @param column the column's name; empty for the whole row
+     */
+    public record Problem(int row, String column, String text) {}
+
+    /** The one-time code of a new account. */
+    public record AccountCode(String studentId, String name, String code) {
+
+        @Override
+        public String toString() {
+            return "Code(" + studentId + ")";
+        }
+    }
+
+    public static ImportReport unreadable(String why) {
+        return ofPreview("", List.of(), List.of(), new Counts(0, 0, 0, 0, 1), List.of(new Problem(0, "", why)));
+    }
+
+    /** Creates the report of a table that has been checked but not imported. */
+    public static ImportReport ofPreview(
+            String format, List<String> ignored, List<Change> changes, Counts counts, List<Problem> problems) {
+        return new ImportReport(
+                format, ignored, changes, counts, problems, false, List.of(), Columns.NONE, Review.NONE);
+    }
+
+    /** Omits the middle of a long text, because the explanation follows the quoted cell. */
+    public static String abbreviate(String text) {
+        int half = TEXT_CHARS_MAX / 2;
+        return text.length() <= TEXT_CHARS_MAX
+                ? text
+                : text.substring(0, half) + "…" + text.substring(text.length() - half);
+    }
+
+    /** Returns whether the file has no problems and can be imported. */
+    public boolean isValid() {
+        return counts.problems() == 0;
+    }
+
+    ImportReport withoutCodesAndFile() {
+        return (done ? done(List.of()) : this).with(new Skipped(skipped.reasons(), ByteString.EMPTY), counts.skipped());
+    }
+
+    public ImportReport done(List<AccountCode> accountCodes) {
+        return new ImportReport(
+                format,
+                ignoredColumns,
+                changes,
+                counts,
+                problems,
+                true,
+                accountCodes,
+                columns,
+                review,
+                skipped,
+                displaced);
+    }
+
+    ImportReport with(Columns found) {
+        return new ImportReport(
+                format, ignoredColumns, changes, counts, problems, done, codes, found, review, skipped, displaced);
+    }
+
+    public ImportReport with(Review found) {
+        return new ImportReport(
+                format, ignoredColumns, changes, counts, problems, done, codes, columns, found, skipped, displaced);
+    }
+
+    public ImportReport with(Displaced found) {
+        return new ImportReport(
+                format, ignoredColumns, changes, counts, problems, done, codes, columns, review, skipped, found);
+    }
+
+    ImportReport with(Skipped found, int count) {
+        Counts all = counts.with(counts.problems(), count);
+        return new ImportReport(
+                format, ignoredColumns, changes, all, problems, done, codes, columns, review, found, displaced);
+    }
+
+    ImportReport withFileProblem(String text) {
+        List<Problem> all = Stream.concat(Stream.of(new Problem(0, "", text)), problems.stream())
+                .limit(LISTED_MAX)
+                .toList();
+        return ofPreview(format, ignoredColumns, changes, counts.with(counts.problems() + 1, 0), all);
+    }
+}

@@ -1,0 +1,122 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.Policy;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.integration.sheet.SheetFile;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A kind of table that staff import and export.
+ *
+ * @param <W> the type of a parsed row
+ * @param <R> the type of the resulting record
+ */
+public interface ImportTable<W, R extends StateRecord> {
+
+    TableSource source();
+
+    /** Returns an error message if the table as a whole cannot be imported, or empty otherwise. */
+    default Optional<String> checkTable(SheetFile.Table table) {
+        return Optional.empty();
+    }
+
+    /** Returns the table to use for importing this file on this day. */
+    default ImportTable<W, R> forFile(SheetFile.Table file, LocalDate today) {
+        return this;
+    }
+
+    /** Returns whether the line is a remark, such as a total, rather than a data row. */
+    boolean isNote(SheetFile.Line line);
+
+    /** Returns the line with obvious spreadsheet reformatting of its values undone. */
+    default SheetFile.Line repair(SheetFile.Line line) {
+        return line;
+    }
+
+    /** Returns the file with the changes to its cells that depend on the existing records. */
+    default SheetFile.Table prepare(SheetFile.Table file, List<R> existing) {
+        return file;
+    }
+
+    /** Returns why the file's rows can only be imported all together, or empty if some may be skipped. */
+    default Optional<String> allOrNothingReason(SheetFile.Table file, List<R> existing) {
+        return Optional.empty();
+    }
+
+    /** Returns a warning if {@link #repair} discards a value of this line. */
+    default Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
+        return Optional.empty();
+    }
+
+    /** Reads a row. Problems are reported to {@code rows}. */
+    W parseRow(SheetFile.Line line, CellReader rows);
+
+    /** Compares the lines with the existing records and reports any problems found. */
+    void checkAgainstExisting(List<SheetFile.Line> lines, List<R> existing, CellReader rows);
+
+    LibraryCommand command(List<W> rows);
+
+    /** Returns the keys of a row. A row refers to a record if they share a key. */
+    List<String> rowKeys(W row);
+
+    /** Returns the keys of a record, for matching with {@link #rowKeys}. */
+    List<String> recordKeys(R record);
+
+    /** Returns whether the record should be reported if the file does not contain it. */
+    boolean isReportedIfMissing(R record);
+
+    /** Returns a predicate that selects the existing records that are in the scope of an import of these lines. */
+    default Predicate<R> scopeOf(List<SheetFile.Line> lines) {
+        return record -> true;
+    }
+
+    /**
+     * Returns a function that gives warnings about a new record, for staff to double-check.
+     *
+     * @param all the existing records
+     */
+    default Function<R, String> remarks(List<R> all) {
+        return added -> "";
+    }
+
+    /** Returns all existing records. Must be called on the main loop's thread. */
+    List<R> existingRecords(LibraryState state);
+
+    /** Returns whether the record counts towards {@link #max}. */
+    boolean countsTowardsLimit(R record);
+
+    /** Returns the maximum number of records. */
+    int max(Policy policy);
+
+    Class<R> type();
+
+    /** Returns the record's display name. */
+    String title(R record);
+
+    /**
+     * Returns the record's cells for export, each with its column name.
+     *
+     * @param calendars the source of each place's time zone
+     */
+    List<Cell> cells(R record, Calendars calendars);
+
+    record Cell(String column, String text) {}
+
+    /** Returns the row with the hash of the one-time code that its record gets if it is new. */
+    default W withCode(W row, ImportCodes codes) {
+        return row;
+    }
+
+    /** Returns the one-time codes that the import has given to these records. */
+    default List<ImportReport.AccountCode> codes(Stream<R> records, ImportCodes codes) {
+        return List.of();
+    }
+}

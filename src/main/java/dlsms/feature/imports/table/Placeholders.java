@@ -1,0 +1,35 @@
+package dlsms.feature.imports.table;
+
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes what databases and people write for a missing value. Columns with free text have fewer placeholders,
+ * because such words may be real values there.
+ */
+public final class Placeholders {
+
+    private static final String DATABASE_NULL = "NULL|\\\\N";
+
+    private static final Pattern NAME_PLACEHOLDER = Pattern.compile("(?:" + DATABASE_NULL + "){1,3}");
+    private static final Pattern LABEL_PLACEHOLDER =
+            Pattern.compile(DATABASE_NULL + "|[-–—]+|nan|n/a", Pattern.CASE_INSENSITIVE);
+    private static final Pattern VALUE_PLACEHOLDER =
+            Pattern.compile(LABEL_PLACEHOLDER.pattern() + "|[-–—/?.]*|none|na|keine|无", Pattern.CASE_INSENSITIVE);
+
+    private Placeholders() {}
+
+    /** Checks the joined cells of a person's name. Null and Nan are names. */
+    public static boolean isMissingName(String cells) {
+        return NAME_PLACEHOLDER.matcher(cells).matches();
+    }
+
+    /** Checks a group or a card. "None" and "NA" can be names of groups. */
+    static boolean isMissingLabel(String cell) {
+        return LABEL_PLACEHOLDER.matcher(cell).matches();
+    }
+
+    /** Checks any other cell, such as an address, a time or an ID. An empty cell also has no value. */
+    public static boolean isMissingValue(String cell) {
+        return VALUE_PLACEHOLDER.matcher(cell).matches();
+    }
+}

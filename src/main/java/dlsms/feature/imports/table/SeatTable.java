@@ -1,0 +1,473 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.Policy;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatQuantity;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.TypedText;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A spreadsheet of seats. */
+public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat> {
+
+    public static final Column BRANCH = Column.of(
+                    "branch",
+                    "Library",
+                    "Location",
+                    "Bibliothek",
+                    "Zweigstelle",
+                    "Standort",
+                    "Zweigbibliothek",
+                    "图书馆",
+                    "分馆")
+            .asShown();
+    public static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室")
+            .asShown();
+    public static final Column LABEL = Column.of(
+                    "label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号")
+            .asShown();
+    public static final Column NUMBER =
+            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").asShown();
+    private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
+    private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
+    private static final Column CLOSED = Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭")
+            .withFallbackTitles("Inactive", "Inaktiv");
+
+    /** The opposite of {@link #CLOSED}, as other systems list it. */
+    static final Column ACTIVE = Column.of("active", "Active/Inactive", "Enabled", "Aktiv", "启用")
+            .withFallbackTitles("Status", "状态")
+            .ignoredIfAmbiguous();
+
+    /** LibCal's type of a space. A container has seats and is never booked as a whole, so its row is skipped. */
+    private static final Column CONTAINER =
+            Column.withTitlesOnly("container", "Type (B/C)").ignoredIfAmbiguous();
+
+    /** The number of people, as other systems list it: more than one implies a group room, and 0 means unknown. */
+    private static final Column CAPACITY = Column.of("capacity", "Kapazität", "容量", "容纳人数")
+            .withFallbackTitles("Maximum Capacity", "Max Capacity")
+            .ignoredIfAmbiguous();
+
+    private static final Column CLOSED_FROM = Column.of(
+                    "closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始")
+            .asDates();
+    private static final Column CLOSED_UNTIL =
+            Column.of("closed_until", "Closed until", "Gesperrt bis", "关闭结束").asDates();
+    private static final Column CLOSED_ZONE = Column.of("closed_zone");
+    private static final Column CLOSED_REASON =
+            Column.of("closed_reason", "Reason", "Reason for closing", "Grund", "Sperrgrund", "原因");
+    static final Column RETIRED = Column.of("retired", "Removed", "Ausgemustert", "Entfernt", "停用");
+    private static final Column X = Column.of("plan_x", "x", "Plan x");
+    private static final Column Y = Column.of("plan_y", "y", "Plan y");
+    private static final SortedMap<SeatFeature, Column> FEATURES = new TreeMap<>(Map.of(
+            SeatFeature.WINDOW,
+            Column.of("window", "Fenster", "Fensterplatz", "靠窗"),
+            SeatFeature.QUIET,
+            Column.of("quiet", "Silent", "Ruhig", "Still", "安静"),
+            SeatFeature.ACCESSIBLE,
+            Column.of("accessible", "Wheelchair", "Barrierefrei", "Rollstuhl", "无障碍"),
+            SeatFeature.STANDING,
+            Column.of("standing", "Stehplatz", "Höhenverstellbar", "站立"),
+            SeatFeature.GROUP_ROOM,
+            Column.of("group_room", "Group room", "Gruppenraum", "研讨室")));
+
+    private static final SortedMap<SeatQuantity, Column> QUANTITIES = new TreeMap<>(
+            Map.of(SeatQuantity.PEOPLE, Column.of("people", "Places", "Persons", "Personen", "Plätze", "人数")));
+
+    private static final SortedMap<SeatText, Column> TEXTS =
+            new TreeMap<>(Map.of(SeatText.NOTE, Column.of("note", "Seat note", "Hinweis", "座位说明")));
+
+    private static final SheetReader READER = new SheetReader(
+            Stream.of(
+                            Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
+                            QUANTITIES.values().stream(),
+                            Stream.of(X, Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
+                            features(Behaviour.SEAT_DETAILS).values().stream(),
+                            TEXTS.values().stream(),
+                            features(Behaviour.GROUP_ROOMS).values().stream(),
+                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, CONTAINER))
+                    .flatMap(columns -> columns)
+                    .toList(),
+            BRANCH);
+
+    private static final List<Column> NUMERIC = Stream.concat(
+                    Stream.of(NUMBER, X, Y, CAPACITY), QUANTITIES.values().stream())
+            .toList();
+
+    /** The maximum number of rows, which leaves room for retired seats. */
+    private static final int ROWS_MAX = 50_000;
+
+    private static final Pattern POSITIVE_INTEGER = Pattern.compile("[1-9][0-9]{0,8}");
+
+    /** Matches labels that begin like a remark. */
+    private static final Pattern ROW_LABEL = Pattern.compile("(?:row|stand) [^:.]+", Pattern.CASE_INSENSITIVE);
+
+    /** LibreBooking's last title lacks its closing quotation mark, so spreadsheets append the next row to it. */
+    private static final Pattern MERGED_TITLE =
+            Pattern.compile("Maximum Concurrent Reservations .+", Pattern.CASE_INSENSITIVE);
+
+    @Override
+    public TableSource source() {
+        return new TableSource("SEATS", READER, this::isNote, SeatTable::withoutContainers);
+    }
+
+    private static SheetFile.Table withoutContainers(SheetFile.Table table) {
+        return table.withoutRows(
+                line -> line.cell(CONTAINER).equalsIgnoreCase("C")
+                        || CellReader.parseBoolean(line.cell(CONTAINER)).orElse(false),
+                line -> " (the container '" + ImportReport.abbreviate(line.cell(LABEL)) + "')");
+    }
+
+    @Override
+    public Optional<String> checkTable(SheetFile.Table table) {
+        if (table.lines().size() > ROWS_MAX) {
+            return Optional.of("a table of seats has at most " + ROWS_MAX + " rows");
+        }
+        return table.titles().keySet().stream()
+                .filter(MERGED_TITLE.asMatchPredicate())
+                .findFirst()
+                .map(any -> "the first resource has become part of the header row: import LibreBooking's file"
+                        + " without saving it in a spreadsheet")
+                .or(() -> Stream.of(BRANCH, AREA)
+                        .map(Column::name)
+                        .filter(name -> !table.columns().contains(name))
+                        .findFirst()
+                        .map(name ->
+                                "the file has no column '" + name + "': map one, or set a fixed value for all rows"));
+    }
+
+    @Override
+    public boolean isNote(SheetFile.Line line) {
+        if (line.cells().containsKey(BRANCH.name())) {
+            return RemarkLines.isRemark(line, BRANCH);
+        }
+        Column key = line.cell(LABEL).isEmpty() ? NUMBER : LABEL;
+        return RemarkLines.isRemark(line, key)
+                && !ROW_LABEL.matcher(line.cell(key)).matches();
+    }
+
+    @Override
+    public SheetFile.Table prepare(SheetFile.Table file, List<Seat> existing) {
+        return ExportedSeats.withoutNewNumbers(file, existing.size());
+    }
+
+    @Override
+    public Optional<String> allOrNothingReason(SheetFile.Table file, List<Seat> existing) {
+        return file.lines().size() > existing.size() && ExportedSeats.isCompleteExport(file)
+                ? Optional.of(
+                        "no row of this export can be skipped, because the seats after it would get other numbers")
+                : Optional.empty();
+    }
+
+    @Override
+    public SheetFile.Line repair(SheetFile.Line line) {
+        SheetFile.Line repaired = line;
+        for (Column column : NUMERIC) {
+            repaired = repaired.with(column, MangledNumbers.repairNumber(line.cell(column)));
+        }
+        String active = line.cell(ACTIVE);
+        return repaired.with(
+                ACTIVE, ActiveStatusWords.parse(active).map(String::valueOf).orElse(active));
+    }
+
+    @Override
+    public LibraryCommand.SeatRow parseRow(SheetFile.Line line, CellReader rows) {
+        String branch = rows.required(line, BRANCH, TextRule.BRANCH);
+        String area = rows.required(line, AREA, TextRule.AREA);
+        Optional<String> label = rows.text(line, LABEL, TextRule.LABEL);
+        String number = line.cell(NUMBER);
+        boolean isNumber = POSITIVE_INTEGER.matcher(number).matches();
+        if (!number.isEmpty() && !isNumber) {
+            rows.reportProblem(line, NUMBER, "'" + number + "' is no seat's number");
+        }
+        if (number.isEmpty() && label.isEmpty()) {
+            rows.reportProblem(line, LABEL, "a seat needs a label, for it is found by it the next time");
+        }
+        rows.requireUnique(line, NUMBER, number);
+        Optional<Boolean> retired = rows.parseBoolean(line, RETIRED);
+        if (!retired.orElse(false)) { // retired seats may share a label
+            rows.requireUnique(
+                    line, LABEL, label.map(text -> placeKey(branch, area, text)).orElse(""));
+        }
+        SortedMap<SeatFeature, Boolean> features = features(line, rows);
+        SortedMap<SeatQuantity, Integer> quantities = quantities(line, rows);
+        if (!quantities.containsKey(SeatQuantity.PEOPLE) && !line.cell(CAPACITY).equals("0")) {
+            Optional<Integer> capacity = positiveInt(line, CAPACITY, SeatQuantity.PEOPLE.max(), rows);
+            capacity.ifPresent(people -> quantities.put(SeatQuantity.PEOPLE, people));
+            if (capacity.orElse(1) > 1) {
+                features.putIfAbsent(SeatFeature.GROUP_ROOM, true);
+            }
+        }
+        var change = new SeatChange(
+                label,
+                rows.parseBoolean(line, POWER),
+                rows.parseBoolean(line, MONITOR),
+                rows.parseBoolean(line, CLOSED)
+                        .or(() -> rows.parseBoolean(line, ACTIVE).map(active -> !active)),
+                features,
+                quantities,
+                closing(line, new Scope(branch, area), rows),
+                position(line, rows),
+                retired,
+                Optional.empty(),
+                texts(line, rows));
+        return new LibraryCommand.SeatRow(
+                isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(), branch, area, change);
+    }
+
+    private static SortedMap<SeatFeature, Boolean> features(SheetFile.Line line, CellReader rows) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        FEATURES.forEach((feature, column) ->
+                rows.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer)));
+        return features;
+    }
+
+    private static SortedMap<SeatQuantity, Integer> quantities(SheetFile.Line line, CellReader rows) {
+        SortedMap<SeatQuantity, Integer> quantities = new TreeMap<>();
+        QUANTITIES.forEach((field, column) ->
+                positiveInt(line, column, field.max(), rows).ifPresent(value -> quantities.put(field, value)));
+        return quantities;
+    }
+
+    private static SortedMap<SeatText, String> texts(SheetFile.Line line, CellReader rows) {
+        SortedMap<SeatText, String> texts = new TreeMap<>();
+        TEXTS.forEach(
+                (field, column) -> rows.text(line, column, field.rule()).ifPresent(text -> texts.put(field, text)));
+        return texts;
+    }
+
+    private static Optional<SeatDetails.Position> position(SheetFile.Line line, CellReader rows) {
+        Optional<Integer> x = positiveInt(line, X, SeatDetails.Position.MAX, rows);
+        Optional<Integer> y = positiveInt(line, Y, SeatDetails.Position.MAX, rows);
+        if (line.cell(X).isEmpty() != line.cell(Y).isEmpty()) {
+            rows.reportProblem(
+                    line, x.isEmpty() ? X : Y, "a position on the plan needs both " + X.name() + " and " + Y.name());
+        }
+        return x.flatMap(left -> y.map(top -> new SeatDetails.Position(left, top)));
+    }
+
+    private static Optional<SeatDetails.Closure> closing(SheetFile.Line line, Scope place, CellReader rows) {
+        // An export names the zone, because an empty cluster gets its seats before its time zones.
+        Function<LocalDateTime, Instant> zone = rows.zone(line, CLOSED_ZONE, place);
+        Optional<Instant> from = rows.moment(line, CLOSED_FROM, zone, false);
+        Optional<Instant> until = rows.moment(line, CLOSED_UNTIL, zone, true);
+        Optional<String> reason = rows.text(line, CLOSED_REASON, TextRule.REASON);
+        if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
+            rows.reportProblem(
+                    line,
+                    from.isEmpty() ? CLOSED_FROM : CLOSED_UNTIL,
+                    "closing for a time needs both " + CLOSED_FROM.name() + " and " + CLOSED_UNTIL.name());
+        }
+        Optional<Slot> slot = from.flatMap(begin -> until.map(end -> new Slot(begin, end)));
+        if (slot.filter(each -> !each.length().isPositive()).isPresent()) {
+            rows.reportProblem(line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the begin");
+        }
+        return slot.map(closed -> new SeatDetails.Closure(closed, reason.orElse("")));
+    }
+
+    private static Optional<Integer> positiveInt(SheetFile.Line line, Column column, int max, CellReader rows) {
+        String cell = line.cell(column);
+        if (cell.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isValid = POSITIVE_INTEGER.matcher(cell).matches() && Integer.parseInt(cell) <= max;
+        if (!isValid) {
+            rows.reportProblem(line, column, "'" + cell + "' is not 1 to " + max);
+        }
+        return isValid ? Optional.of(Integer.valueOf(cell)) : Optional.empty();
+    }
+
+    private static String placeKey(String branch, String area, String label) {
+        return String.join("\n", TypedText.key(branch), TypedText.key(area), TypedText.key(label));
+    }
+
+    /** Reports corrupted labels, and rows that would move an existing seat to another branch or area. */
+    @Override
+    public void checkAgainstExisting(List<SheetFile.Line> lines, List<Seat> existing, CellReader rows) {
+        var byNumber =
+                existing.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
+        Map<String, List<Seat>> byPlace =
+                existing.stream().collect(Collectors.groupingBy(seat -> placeKey(seat.branch(), seat.area(), "")));
+        Map<String, MangledNumbers> labels = new HashMap<>();
+        for (SheetFile.Line line : lines) {
+            String label = line.cell(LABEL);
+            MangledNumbers areaLabels = labels.computeIfAbsent(
+                    placeKey(line.cell(BRANCH), line.cell(AREA), ""),
+                    place -> new MangledNumbers(
+                            byPlace.getOrDefault(place, List.of()).stream().map(seat -> TypedText.key(seat.label()))));
+            if (!areaLabels.isKnown(TypedText.key(label))) {
+                areaLabels.problem(label).ifPresent(text -> rows.reportProblem(line, LABEL, "'" + label + "' " + text));
+            }
+            Seat seat = byNumber.get(line.cell(NUMBER));
+            if (seat != null
+                    && !(TypedText.areEquivalent(seat.branch(), line.cell(BRANCH))
+                            && TypedText.areEquivalent(seat.area(), line.cell(AREA)))) {
+                rows.reportProblem(
+                        line, NUMBER, "seat " + seat.number() + " stands in " + seat.branch() + ", " + seat.area());
+            }
+        }
+    }
+
+    /** A file covers only the seats of the branches that it mentions. */
+    @Override
+    public Predicate<Seat> scopeOf(List<SheetFile.Line> lines) {
+        Set<String> branches =
+                lines.stream().map(line -> TypedText.key(line.cell(BRANCH))).collect(Collectors.toSet());
+        return seat -> branches.contains(TypedText.key(seat.branch()));
+    }
+
+    /** Warns about new branches and areas, because they may result from a typo. */
+    @Override
+    public Function<Seat, String> remarks(List<Seat> all) {
+        Set<String> branches = all.stream().map(Seat::branch).collect(Collectors.toSet());
+        Set<String> areas =
+                all.stream().map(seat -> seat.branch() + "\n" + seat.area()).collect(Collectors.toSet());
+        return added -> !branches.contains(added.branch())
+                ? "a new library; "
+                : areas.contains(added.branch() + "\n" + added.area()) ? "" : "a new area; ";
+    }
+
+    @Override
+    public LibraryCommand command(List<LibraryCommand.SeatRow> rows) {
+        return new LibraryCommand.ImportSeats(rows);
+    }
+
+    @Override
+    public List<String> rowKeys(LibraryCommand.SeatRow row) {
+        List<String> keys = recordKeys(
+                row.seat(), row.branch(), row.area(), row.change().label().orElse(""));
+        return row.change().retired().orElse(false)
+                ? Stream.concat(keys.stream(), keys.stream().map(SeatTable::retiredKey))
+                        .toList()
+                : keys;
+    }
+
+    @Override
+    public List<String> recordKeys(Seat seat) {
+        List<String> keys = recordKeys(Optional.of(seat.id()), seat.branch(), seat.area(), seat.label());
+        return seat.details().retired()
+                ? keys.stream().map(SeatTable::retiredKey).toList()
+                : keys;
+    }
+
+    /** Returns the key of a retired seat. It has a suffix, because another seat may reuse the label. */
+    private static String retiredKey(String key) {
+        return POSITIVE_INTEGER.matcher(key).matches() ? key : key + "\nretired";
+    }
+
+    private static List<String> recordKeys(Optional<SeatId> number, String branch, String area, String label) {
+        return Stream.concat(
+                        number.map(SeatId::toString).stream(),
+                        Stream.of(label).filter(text -> !text.isEmpty()).map(text -> placeKey(branch, area, text)))
+                .toList();
+    }
+
+    @Override
+    public List<Seat> existingRecords(LibraryState state) {
+        return List.copyOf(state.seats());
+    }
+
+    @Override
+    public boolean isReportedIfMissing(Seat seat) {
+        return !seat.maintenance();
+    }
+
+    @Override
+    public boolean countsTowardsLimit(Seat seat) {
+        return !seat.details().retired();
+    }
+
+    @Override
+    public int max(Policy policy) {
+        return policy.seatsMax();
+    }
+
+    @Override
+    public Class<Seat> type() {
+        return Seat.class;
+    }
+
+    @Override
+    public String title(Seat seat) {
+        return seat.branch() + ", " + seat.area() + ", "
+                + (seat.label().isEmpty() ? "number " + seat.number() : seat.label());
+    }
+
+    @Override
+    public List<Cell> cells(Seat seat, Calendars calendars) {
+        var cells = new ArrayList<>(List.of(
+                new Cell(NUMBER.name(), Integer.toString(seat.number())),
+                new Cell(BRANCH.name(), seat.branch()),
+                new Cell(AREA.name(), seat.area()),
+                new Cell(LABEL.name(), seat.label()),
+                new Cell(POWER.name(), seat.power() ? "yes" : "no"),
+                new Cell(MONITOR.name(), seat.monitor() ? "yes" : "no"),
+                new Cell(CLOSED.name(), seat.maintenance() ? "yes" : "no"),
+                new Cell(RETIRED.name(), seat.details().retired() ? "yes" : "no")));
+        QUANTITIES.forEach((field, column) -> cells.add(
+                new Cell(column.name(), Integer.toString(seat.details().quantity(field)))));
+        Optional<SeatDetails.Position> position = seat.details().position();
+        cells.add(
+                new Cell(X.name(), position.map(at -> Integer.toString(at.x())).orElse("")));
+        cells.add(
+                new Cell(Y.name(), position.map(at -> Integer.toString(at.y())).orElse("")));
+        Optional<SeatDetails.Closure> closing =
+                seat.details().closings().stream().findFirst();
+        Function<Instant, String> local =
+                moment -> calendars.at(seat).toLocal(moment).toString().replace('T', ' ');
+        cells.add(new Cell(
+                CLOSED_FROM.name(),
+                closing.map(each -> local.apply(each.slot().start())).orElse("")));
+        cells.add(new Cell(
+                CLOSED_UNTIL.name(),
+                closing.map(each -> local.apply(each.slot().end())).orElse("")));
+        cells.add(new Cell(
+                CLOSED_REASON.name(), closing.map(SeatDetails.Closure::reason).orElse("")));
+        BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->
+                cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no"));
+        features(Behaviour.SEAT_DETAILS).forEach(addFeature);
+        TEXTS.forEach((field, column) ->
+                cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
+        features(Behaviour.GROUP_ROOMS).forEach(addFeature);
+        cells.add(new Cell(
+                CLOSED_ZONE.name(),
+                closing.map(any -> calendars.at(seat).zone().zone()).orElse("")));
+        return cells;
+    }
+
+    /** Returns the feature columns of a behaviour. New columns go last, for programs that read by position. */
+    private static SortedMap<SeatFeature, Column> features(Behaviour behaviour) {
+        var selected = new TreeMap<>(FEATURES);
+        selected.keySet().removeIf(feature -> feature.behaviour() != behaviour);
+        return selected;
+    }
+}

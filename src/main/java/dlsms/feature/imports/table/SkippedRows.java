@@ -1,0 +1,164 @@
+package dlsms.feature.imports.table;
+
+import dlsms.integration.sheet.SheetFile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The rows that an import skips, with their reasons. The table is checked in rounds, each without the rows that had
+ * problems in an earlier one, so what is imported is valid without the skipped rows. Not thread-safe.
+ */
+public final class SkippedRows {
+
+    static final int ROWS_MAX = 25_000;
+
+    private static final int ROUNDS_MAX = 20;
+
+    /** Only invalid rows with periods in a table of opening hours can reach this limit. */
+    static final int GROUP_MEMBERSHIPS_MAX = 500_000;
+
+    private final boolean isAllowed;
+    private final SortedMap<Integer, ImportReport.Problem> skipped = new TreeMap<>();
+    private List<Integer> shifted = List.of();
+    private boolean isFileOfSkippedRows;
+    private boolean hasFileProblem;
+    private int rounds;
+
+    // These belong to the current round.
+    private final SortedMap<Integer, ImportReport.Problem> roundProblems = new TreeMap<>();
+    private RowGroups groups = new RowGroups();
+    private int membershipCount;
+
+    /** @param isAllowed false if any problem prevents the whole import */
+    public SkippedRows(boolean isAllowed) {
+        this.isAllowed = isAllowed;
+    }
+
+    boolean isAllowed() {
+        return isAllowed;
+    }
+
+    boolean isEmpty() {
+        return skipped.isEmpty();
+    }
+
+    boolean contains(SheetFile.Line line) {
+        return skipped.containsKey(line.row());
+    }
+
+    /** Returns whether this round has found a problem in the row. */
+    public boolean hasProblem(int row) {
+        return roundProblems.containsKey(row);
+    }
+
+    /** Records the table's shifted rows, except remarks and others that are not read. */
+    public void findShifted(SheetFile.Table table) {
+        if (!table.shiftedRows().isEmpty()) {
+            shifted = table.lines().stream()
+                    .map(SheetFile.Line::row)
+                    .filter(table.shiftedRows()::contains)
+                    .toList();
+        }
+    }
+
+    /** Returns the shifted rows that are not skipped yet. */
+    List<Integer> shifted() {
+        return shifted.stream().filter(row -> !skipped.containsKey(row)).toList();
+    }
+
+    /** Records that the table consists of the rows that an earlier import has skipped. */
+    void setFileOfSkippedRows() {
+        isFileOfSkippedRows = true;
+    }
+
+    public boolean isFileOfSkippedRows() {
+        return isFileOfSkippedRows;
+    }
+
+    /** Returns false if a record may be in a row that is not read, so that nothing may count as missing. */
+    public boolean canFindMissing() {
+        return skipped.isEmpty() && !isFileOfSkippedRows;
+    }
+
+    /** Records a problem. One that is still reported after its row was skipped concerns the whole file. */
+    void recordProblem(ImportReport.Problem problem) {
+        if (problem.row() == 0 || skipped.containsKey(problem.row())) {
+            recordFileProblem();
+        } else if (isAllowed && roundProblems.size() <= ROWS_MAX) {
+            roundProblems.merge(problem.row(), problem, SkippedRows::merge);
+        }
+    }
+
+    private static ImportReport.Problem merge(ImportReport.Problem first, ImportReport.Problem next) {
+        return new ImportReport.Problem(
+                first.row(), first.column(), ImportReport.abbreviate(first.text() + "; " + withColumn(next)));
+    }
+
+    private static String withColumn(ImportReport.Problem problem) {
+        return (problem.column().isEmpty() ? "" : problem.column() + ": ") + problem.text();
+    }
+
+    /** Records that skipping rows can't solve a problem. */
+    void recordFileProblem() {
+        hasFileProblem = true;
+    }
+
+    /** Declares for this round that the rows with the same key are either all imported or all skipped. */
+    public void addToGroup(int row, String key) {
+        if (isAllowed && ++membershipCount <= GROUP_MEMBERSHIPS_MAX) {
+            groups.add(row, key);
+        }
+    }
+
+    /** Returns whether the round has found problems, and all of them are in rows that can be skipped. */
+    public boolean canSkipMore() {
+        return !hasFileProblem && !roundProblems.isEmpty();
+    }
+
+    /** Returns whether the round must find every problem, because its invalid rows can still be skipped. */
+    boolean needsAllProblems() {
+        return canSkipMore() && skipped.size() + roundProblems.size() <= ROWS_MAX;
+    }
+
+    /** Skips the rows with problems and those that are tied to them. Returns the refusal if this exceeds a limit. */
+    Optional<String> endRound() {
+        Map<Integer, Integer> causes = new HashMap<>();
+        roundProblems.keySet().forEach(row -> causes.putIfAbsent(groups.groupOf(row), row));
+        skipped.putAll(roundProblems);
+        for (int row : groups.groupedRows()) {
+            Integer cause = causes.get(groups.groupOf(row));
+            if (cause != null) {
+                skipped.putIfAbsent(
+                        row, new ImportReport.Problem(row, "", "can be imported only together with row " + cause));
+            }
+        }
+        boolean exceedsRoundLimits = ++rounds > ROUNDS_MAX || membershipCount > GROUP_MEMBERSHIPS_MAX;
+        roundProblems.clear();
+        groups = new RowGroups();
+        membershipCount = 0;
+        if (skipped.size() > ROWS_MAX) {
+            return Optional.of("more than " + ROWS_MAX + " rows would be skipped (limit skippedRowsMax)");
+        }
+        return exceedsRoundLimits
+                ? Optional.of("too many of the invalid rows depend on each other (limit skipRoundsMax)")
+                : Optional.empty();
+    }
+
+    int count() {
+        return skipped.size();
+    }
+
+    /** Returns the first {@link ImportReport#LISTED_MAX} reasons. */
+    List<ImportReport.Problem> listedReasons() {
+        return skipped.values().stream().limit(ImportReport.LISTED_MAX).toList();
+    }
+
+    /** Returns the reason for the file of skipped rows, or empty if the row is not skipped. */
+    Optional<String> reason(int row) {
+        return Optional.ofNullable(skipped.get(row)).map(problem -> "Row " + row + ": " + withColumn(problem));
+    }
+}

@@ -1,0 +1,173 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.rules.Decision;
+import dlsms.integration.sheet.SheetFile;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The import of one table of people or seats: first its preview, then its writes. Not thread-safe. */
+public final class TableImport<W, R extends StateRecord> {
+
+    private final ImportJob job;
+    private final ImportTable<W, R> table;
+    private final SheetFile.Table file;
+    private final Calendars calendars;
+    private final ValidatedRows<W, R> rows;
+    private final List<ImportReport.Change> listedChanges = new ArrayList<>();
+    private final RowsByKey changedKeys = new RowsByKey(); // the keys of the records to add or change
+    private final BitSet changedRows = new BitSet();
+    private final DisplacedCounter displaced = new DisplacedCounter();
+    private int added;
+    private int changed;
+
+    public TableImport(ImportJob job, ImportTable<W, R> table, SheetFile.Table file) {
+        this.job = job;
+        this.table = table;
+        this.file = file;
+        this.calendars = job.read(LibraryState::calendars);
+        List<R> existing = job.read(table::existingRecords);
+        this.rows = new ValidatedRows<>(table, table.prepare(file, existing), existing, calendars, job.skipped());
+    }
+
+    /**
+     * Computes what the import would change in the current state. Must be called once, before {@link #write}.
+     *
+     * @param max the maximum number of records
+     */
+    public ImportReport preview(int max) {
+        List<R> existing = job.read(table::existingRecords);
+        Function<R, String> remarks = table.remarks(existing);
+        int total = rows.lines().size();
+        for (int from = 0; from < total; ) {
+            job.reportProgress(ImportProgress.Step.CHECKING, from, total);
+            from += previewBatch(from, remarks);
+        }
+        long count = existing.stream().filter(table::countsTowardsLimit).count() + added;
+        CellReader cells = rows.cells();
+        if (count > max) {
+            cells.reportProblem("there would be " + count + ", and " + max + " is the limit");
+        }
+        if (job.skipped().canSkipMore()) {
+            table.allOrNothingReason(file, existing).ifPresent(cells::reportProblem);
+        }
+        List<R> missing = !job.skipped().canFindMissing()
+                ? List.of()
+                : existing.stream()
+                        .filter(table.scopeOf(rows.lines()))
+                        .filter(record -> table.isReportedIfMissing(record) && rows.rowOf(record) == 0)
+                        .toList();
+        missing.forEach(record ->
+                listChange(() -> new ImportReport.Change(0, ImportReport.Kind.MISSING, table.title(record), "")));
+        var counts = new ImportReport.Counts(
+                added, changed, total - changedRows.cardinality(), missing.size(), cells.problemCount());
+        return ImportReport.ofPreview(
+                        file.format(), file.ignoredTitles(), List.copyOf(listedChanges), counts, cells.problems())
+                .with(warnings())
+                .with(displaced.counts());
+    }
+
+    private ImportReport.Review warnings() {
+        List<ImportReport.Conflict> listed = new ArrayList<>();
+        int count = 0;
+        for (SheetFile.Line line : file.lines()) {
+            Optional<ImportReport.Conflict> warning =
+                    rows.cells().isSkipped(line) ? Optional.empty() : table.warning(line);
+            if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {
+                listed.add(warning.get());
+            }
+        }
+        return new ImportReport.Review(listed, count, 0, 0);
+    }
+
+    /** Returns the number of rows that it has checked. */
+    private int previewBatch(int from, Function<R, String> remarks) {
+        Decision decision = job.decide(table.command(rows.batch(from)));
+        if (decision.outcome() instanceof Outcome.Rejected why) {
+            int row = why.item()
+                    .map(item -> rows.lines().get(from + item - 1).row())
+                    .orElse(0);
+            rows.cells().reportProblem(row, "", why.text());
+            if (why.refusal() == Refusal.LIMIT_REACHED) {
+                job.skipped().recordFileProblem();
+            }
+            // The rules stop at the first refused row. All such rows must be found if they are to be skipped.
+            return job.skipped().needsAllProblems() ? why.item().orElseThrow() : ImportJob.BATCH_ROWS;
+        }
+        displaced.add(job, decision);
+        decision.events().stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(event -> table.type().isInstance(event.record())) // skip side effects on other records
+                .forEach(event -> recordChange(
+                        event.before().map(table.type()::cast), table.type().cast(event.record()), remarks));
+        return ImportJob.BATCH_ROWS;
+    }
+
+    private void recordChange(Optional<R> before, R after, Function<R, String> remarks) {
+        int row = rows.rowOf(after);
+        if (before.isEmpty()) {
+            added += 1;
+        } else if (!changedRows.get(row)) { // users who swap cards change twice
+            changed += 1;
+        }
+        if (row > 0) {
+            changedRows.set(row);
+            table.recordKeys(after).forEach(key -> changedKeys.putIfAbsent(key, row));
+        }
+        listChange(() -> change(row, before, after, before.isEmpty() ? remarks.apply(after) : ""));
+    }
+
+    private void listChange(Supplier<ImportReport.Change> change) {
+        if (listedChanges.size() < ImportReport.LISTED_MAX) {
+            listedChanges.add(change.get());
+        }
+    }
+
+    private ImportReport.Change change(int row, Optional<R> before, R after, String remark) {
+        List<ImportTable.Cell> cells = table.cells(after, calendars);
+        Optional<List<ImportTable.Cell>> old = before.map(record -> table.cells(record, calendars));
+        List<ImportReport.Field> fields = IntStream.range(0, cells.size())
+                .mapToObj(at -> new ImportReport.Field(
+                        cells.get(at).column(),
+                        old.map(all -> all.get(at).text()).orElse(""),
+                        cells.get(at).text()))
+                .filter(field -> !field.before().equals(field.after()))
+                .toList();
+        String differences = fields.stream()
+                .map(field -> field.name() + ": " + (before.isEmpty() ? "" : field.before() + " → ") + field.after())
+                .collect(Collectors.joining(", "));
+        var kind = before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED;
+        return new ImportReport.Change(row, kind, table.title(after), remark + differences, remark, fields);
+    }
+
+    /**
+     * Writes the rows that change something, in batches. After a failure, importing the same file again applies the
+     * rest.
+     *
+     * @return the one-time codes of new accounts, including those from earlier attempts of this import
+     */
+    public List<ImportReport.AccountCode> write(ImportCodes codes) {
+        int total = rows.lines().size();
+        for (int from = 0; from < total; from += ImportJob.BATCH_ROWS) {
+            job.reportProgress(ImportProgress.Step.WRITING, from, total);
+            List<W> batch = rows.batch(from).stream()
+                    .filter(row -> changedKeys.getAny(table.rowKeys(row)) > 0)
+                    .map(row -> table.withCode(row, codes))
+                    .toList();
+            if (!batch.isEmpty()) {
+                job.write(table.command(batch), batch.toString());
+            }
+        }
+        return table.codes(job.read(table::existingRecords).stream().filter(record -> rows.rowOf(record) > 0), codes);
+    }
+}

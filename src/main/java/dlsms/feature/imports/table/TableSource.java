@@ -1,0 +1,129 @@
+package dlsms.feature.imports.table;
+
+import com.google.protobuf.ByteString;
+import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.ProductMapping;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.SkippedRowsFile;
+import dlsms.service.Failure;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns an uploaded file and its mapping into a table with known columns. Every import reads its file in this way.
+ *
+ * @param kind the kind of records, in the log and in {@link ProductMappings}
+ * @param isNote recognizes remark lines, before words are replaced and fixed values are added
+ * @param prepare skips rows or adds remarks, after words are replaced and fixed values are added
+ */
+public record TableSource(
+        String kind, SheetReader reader, Predicate<SheetFile.Line> isNote, UnaryOperator<SheetFile.Table> prepare) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
+
+    public TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
+        this(kind, reader, isNote, UnaryOperator.identity());
+    }
+
+    /** Passes the job's mapped table to an import, and adds to its report how the table was read. */
+    public ImportReport runImport(ImportJob job, Function<SheetFile.Table, ImportReport> work) {
+        Mapping mapping = job.mapping();
+        validateMapping(mapping);
+        SheetFile file = job.readFile((bytes, encoding) -> read(bytes, encoding, mapping));
+        return switch (file instanceof SheetFile.Table found ? AmbiguousTitles.resolve(found, job) : file) {
+            case SheetFile.Unreadable unreadable ->
+                ImportReport.unreadable(unreadable.message())
+                        .with(new ImportReport.Columns(unreadable.titles(), reader.columnNames(), List.of()));
+            case SheetFile.Table table -> {
+                ImportReport report = importValidRows(job, table, work);
+                if (report.done() && (table.product().isPresent() || !mapping.equals(Mapping.NONE))) {
+                    LOG.info(
+                            "event=import-mapped kind={} product={} columns={} fixed={} words={}",
+                            kind,
+                            table.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN),
+                            mapping.columns().size(),
+                            mapping.fixedValues().size(),
+                            mapping.words().size());
+                }
+                yield report.with(new ImportReport.Columns(
+                        table.titles(), reader.columnNames(), report.done() ? List.of() : mapping.wordsIn(table)));
+            }
+        };
+    }
+
+    /** Repeats an import, which changes nothing if it finds problems, until all invalid rows are skipped. */
+    private ImportReport importValidRows(
+            ImportJob job, SheetFile.Table table, Function<SheetFile.Table, ImportReport> work) {
+        SkippedRows skipped = job.skipped();
+        if (SkippedRowsFile.isSourceOf(table)) {
+            skipped.setFileOfSkippedRows();
+        }
+        SheetFile.Table mapped = prepare.apply(job.mapping().applyTo(table));
+        skipped.findShifted(mapped);
+        ImportReport report = work.apply(mapped);
+        ByteString file = ByteString.EMPTY;
+        while (!report.isValid() && skipped.canSkipMore()) {
+            Optional<String> refusal = skipped.endRound();
+            if (refusal.isPresent()) {
+                return report.withFileProblem(refusal.get());
+            }
+            // The next round may write. After that, nothing may keep the report or the file from the caller.
+            Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
+            if (copy.isEmpty()) {
+                return report.withFileProblem(SkippedRowsFile.TOO_LARGE_MESSAGE);
+            }
+            file = copy.get();
+            report = work.apply(mapped);
+        }
+        if (skipped.isEmpty() || !report.isValid()) {
+            return report;
+        }
+        if (report.done()) {
+            LOG.info("event=import-rows-skipped kind={} rows={}", kind, skipped.count());
+        }
+        return report.with(new ImportReport.Skipped(skipped.listedReasons(), file), skipped.count());
+    }
+
+    private SheetReader readerWith(Mapping mapping) {
+        return reader.withMappings(mapping, ProductMappings.of(kind));
+    }
+
+    /** Finds the columns and skips the remark lines. The cells are still those of the file. */
+    public SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
+        SheetFile file = readerWith(mapping).read(bytes, encoding);
+        if (!(file instanceof SheetFile.Table found)) {
+            return file;
+        }
+        SheetFile.Table table = found.withoutRows(isNote);
+        return mapping.columns().isEmpty() ? table : table.withDefaultProduct(ProductMappings.forUnknownProduct(kind));
+    }
+
+    private void validateMapping(Mapping mapping) {
+        mapping.columns().values().stream().filter(name -> !name.isEmpty()).forEach(name -> checkName("columns", name));
+        mapping.words().forEach(word -> checkName("words", word.column()));
+        for (String name : mapping.fixedValues().keySet()) {
+            checkName("fixed_values", name);
+            if (mapping.columns().containsValue(name)) {
+                throw invalid("fixed_values", "'" + name + "' has both a mapped column and a fixed value: choose one");
+            }
+        }
+    }
+
+    private void checkName(String field, String name) {
+        if (!reader.columnNames().contains(name)) {
+            throw invalid(
+                    field, "there is no column '" + name + "'. Names are " + String.join(", ", reader.columnNames()));
+        }
+    }
+
+    private static ImportJob.Stopped invalid(String field, String why) {
+        return new ImportJob.Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, why));
+    }
+}

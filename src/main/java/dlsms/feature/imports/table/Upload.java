@@ -1,0 +1,72 @@
+package dlsms.feature.imports.table;
+
+import com.google.protobuf.ByteString;
+import dlsms.integration.sheet.Mapping;
+import dlsms.service.Failure;
+import java.nio.charset.Charset;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
+
+/**
+ * An uploaded spreadsheet.
+ *
+ * @param encoding the character encoding of a text file; empty to detect it
+ */
+public record Upload(ByteString file, String encoding, Mapping mapping, InvalidRows invalidRows) {
+
+    /** What an import does if some rows are invalid. */
+    public enum InvalidRows {
+        /** Nothing is imported. */
+        REFUSE,
+        /** The other rows are imported, and the report has the invalid ones as a workbook. */
+        SKIP_TO_XLSX,
+        SKIP_TO_CSV
+    }
+
+    /** The maximum size of a file. 200,000 reservations with all columns take about 22 MiB as CSV. */
+    public static final int FILE_BYTES_MAX = 32 << 20;
+
+    private static final int SMALL_BYTES_MAX = 64 << 10;
+
+    public Upload(ByteString file, String encoding) {
+        this(file, encoding, Mapping.NONE);
+    }
+
+    public Upload(ByteString file, String encoding, Mapping mapping) {
+        this(file, encoding, mapping, InvalidRows.REFUSE);
+    }
+
+    /** Returns whether this is a short text. A workbook, which begins with "PK", may unpack to far more. */
+    boolean isSmall() {
+        return file.size() <= SMALL_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
+    }
+
+    /** Returns a failure if the file or the mapping is too large, or the encoding is unknown. */
+    Optional<Failure> validate() {
+        if (file.size() > FILE_BYTES_MAX) {
+            String text = "the file has more than " + FILE_BYTES_MAX + " bytes";
+            return Optional.of(new Failure.Invalid(
+                    Failure.InvalidReason.BAD_VALUE, "file", text, OptionalLong.of(FILE_BYTES_MAX)));
+        }
+        try {
+            charset();
+            return mapping.exceededLimit()
+                    .map(why -> Failure.Invalid.of(
+                            Failure.InvalidReason.BAD_VALUE, "columns", "the mapping is too large: " + why));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(Failure.Invalid.of(
+                    Failure.InvalidReason.BAD_VALUE, "encoding", "nobody knows the encoding " + encoding));
+        }
+    }
+
+    Optional<Charset> charset() {
+        return Optional.of(encoding).filter(name -> !name.isEmpty()).map(Charset::forName);
+    }
+
+    long checksum() {
+        var checksum = new CRC32C();
+        file.asReadOnlyByteBufferList().forEach(checksum::update);
+        return checksum.getValue();
+    }
+}

@@ -1,0 +1,84 @@
+package dlsms.feature.imports.table;
+
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.state.Calendars;
+import dlsms.integration.sheet.SheetFile;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The valid rows of a table, and the problems of the others. Rows are parsed again whenever they are needed, because
+ * keeping a large table as objects would fill the heap. Not thread-safe.
+ */
+public final class ValidatedRows<W, R extends StateRecord> {
+
+    private final ImportTable<W, R> table;
+    private final Calendars calendars;
+    private final CellReader cells;
+    private final RowsByKey rowNumbers = new RowsByKey();
+    private final List<SheetFile.Line> lines;
+
+    /** @param existing the existing records */
+    public ValidatedRows(
+            ImportTable<W, R> table, SheetFile.Table file, List<R> existing, Calendars calendars, SkippedRows skipped) {
+        this.table = table;
+        this.calendars = calendars;
+        this.cells = new CellReader(calendars, skipped);
+        IntFunction<SheetFile.Line> line = index -> {
+            ImportJob.checkCancelled();
+            return table.repair(file.lines().get(index));
+        };
+        int[] valid = IntStream.range(0, file.lines().size())
+                .filter(index -> check(line.apply(index)))
+                .toArray();
+        this.lines = new AbstractList<>() {
+            @Override
+            public SheetFile.Line get(int index) {
+                return line.apply(valid[index]);
+            }
+
+            @Override
+            public int size() {
+                return valid.length;
+            }
+        };
+        table.checkAgainstExisting(lines, existing, cells);
+    }
+
+    private boolean check(SheetFile.Line line) {
+        if (cells.isSkipped(line)) {
+            return false;
+        }
+        int before = cells.problemCount();
+        W row = table.parseRow(line, cells);
+        boolean isValid = cells.problemCount() == before;
+        if (isValid) {
+            table.rowKeys(row).forEach(key -> rowNumbers.putIfAbsent(key, line.row()));
+        }
+        return isValid;
+    }
+
+    /** Returns the collector of the table's problems. */
+    public CellReader cells() {
+        return cells;
+    }
+
+    List<SheetFile.Line> lines() {
+        return lines;
+    }
+
+    /** Parses up to {@link ImportJob#BATCH_ROWS} rows, starting at a position in {@link #lines}. */
+    List<W> batch(int from) {
+        var unused = new CellReader(calendars);
+        return lines.subList(from, Math.min(from + ImportJob.BATCH_ROWS, lines.size())).stream()
+                .map(line -> table.parseRow(line, unused))
+                .toList();
+    }
+
+    /** Returns the number of the row that refers to a record, or 0 if there is none. */
+    public int rowOf(R record) {
+        return rowNumbers.getAny(table.recordKeys(record));
+    }
+}

@@ -1,0 +1,52 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.UserId;
+import dlsms.integration.auth.RateLimiter;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the messages that one host's meetings cause for a guest who has not confirmed them, so that changing or
+ * cancelling a meeting again and again can't fill somebody's mailbox. Thread-safe.
+ */
+final class GuestMessageLimit {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuestMessageLimit.class);
+
+    private static final int BURST_MESSAGES_MAX = 20;
+    private static final Duration REFILL_INTERVAL = Duration.ofHours(1);
+    private static final int KEYS_MAX = 100_000;
+
+    private record Key(UserId host, UserId guest, MessageChannel channel, String target) {}
+
+    private final RateLimiter<Key> limiter =
+            new RateLimiter<>(System::nanoTime, BURST_MESSAGES_MAX, REFILL_INTERVAL, KEYS_MAX);
+
+    /** Returns whether the message may be sent, and counts it if so. */
+    boolean tryAcquire(QueuedMessage message) {
+        PersonalNotice notice = message.notice();
+        boolean isForGuest = switch (notice.kind()) {
+            case INVITED, MEETING_MOVED, MEETING_CHANGED, MEETING_CANCELLED -> true;
+            default -> false;
+        };
+        if (!isForGuest || message.channel() == MessageChannel.WEBHOOK) {
+            return true;
+        }
+        Reservation room = notice.reservation().orElseThrow();
+        if (room.party().isConfirmedBy(notice.user())) {
+            return true;
+        }
+        var key = new Key(room.user(), notice.user(), message.channel(), message.target());
+        if (limiter.waitMillis(key) > 0) {
+            LOG.info("event=guest-message-dropped host={} guest={}", key.host(), key.guest());
+            return false;
+        }
+        limiter.consume(key);
+        return true;
+    }
+}

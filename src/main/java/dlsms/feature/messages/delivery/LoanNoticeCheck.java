@@ -1,0 +1,61 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.Allocation;
+import dlsms.core.model.Application;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.state.LoanBook;
+import java.util.Optional;
+
+/** Compares a queued loan notice with the current state, so that outdated messages are not sent. */
+record LoanNoticeCheck(LoanUpdate news, LoanBook book) {
+
+    /** Returns whether the notice is still accurate. */
+    boolean isCurrent() {
+        return switch (news.step()) {
+            case APPLIED, WISHES_CHANGED ->
+                activeApplication()
+                        .map(Application::ticket)
+                        .equals(news.application().map(Application::ticket));
+            case APPLICATION_WITHDRAWN -> activeApplication().isEmpty();
+            case APPLICATION_LISTED ->
+                activeApplication().isPresent()
+                        && book.allocation(news.allocation())
+                                .filter(Allocation::isDrawn)
+                                .isEmpty();
+            case APPLICATION_WAITS ->
+                activeApplication().filter(latest -> !latest.hasPlace()).isPresent();
+            case PLACE_OFFERED, PLACE_REPLACED, PLACE_IMPROVED, PLACE_ACCEPTED ->
+                activeApplication().filter(this::hasSameAward).isPresent();
+            case LOAN_MADE, LOAN_EXTENDED, LOAN_ENDS_SOON ->
+                currentLoan().map(Loan::term).equals(news.loan().map(Loan::term));
+            case KEY_OVERDUE ->
+                currentLoan()
+                        .filter(latest -> latest.key().mustBeReturned()
+                                && !latest.key().reminders().isEmpty())
+                        .isPresent();
+            case PLACE_LOST, LINE_LEFT, OFFER_LAPSED, TICKET_REMOVED, ALLOCATION_CANCELLED -> true;
+            case LOAN_GIVEN_BACK, LOAN_ENDED, KEY_GIVEN, CODE_GIVEN, KEY_RETURNED, KEY_LOST -> true;
+        };
+    }
+
+    /** Returns the current application, or empty if it has left the allocation or the allocation was cancelled. */
+    private Optional<Application> activeApplication() {
+        boolean isCancelled = book.allocation(news.allocation())
+                .flatMap(Allocation::cancelled)
+                .isPresent();
+        return book.applications(news.allocation())
+                .of(news.user())
+                .filter(latest ->
+                        !latest.hasLeft() && (!isCancelled || latest.status() == Application.Status.ACCEPTED));
+    }
+
+    private boolean hasSameAward(Application latest) {
+        return latest.award().place() == news.place()
+                && latest.award().answerBy().equals(news.deadline());
+    }
+
+    private Optional<Loan> currentLoan() {
+        return news.loan().flatMap(original -> book.loan(original.number()));
+    }
+}

@@ -1,0 +1,155 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.Permission;
+import dlsms.feature.messages.text.LoanMessageData;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageFormatter;
+import dlsms.feature.reservations.CalendarIds;
+import dlsms.integration.language.Translations;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Looks up the current data needed to render each message. Reads the state, so it must run on the main loop. */
+final class MessageContentLoader {
+
+    private final LibraryState state;
+    private final Translations translations;
+    private final Optional<URI> site;
+    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> links;
+
+    /**
+     * @param site the base URL of the web pages
+     * @param links creates the links for a notice
+     */
+    MessageContentLoader(
+            LibraryState state,
+            Translations translations,
+            Optional<URI> site,
+            BiFunction<User, PersonalNotice, List<MessageContent.Link>> links) {
+        this.state = state;
+        this.translations = translations;
+        this.site = site;
+        this.links = links;
+    }
+
+    /** A letter and its recipient's address. */
+    record AddressedMessage(QueuedMessage message, MessageContent letter, String target) {}
+
+    /**
+     * Builds the letter for a message. Returns empty if the message is outdated or the user no longer has the address.
+     */
+    Optional<AddressedMessage> load(QueuedMessage message) {
+        Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
+        if (message.channel() == MessageChannel.WEBHOOK) {
+            return user.map(recipient -> addressed(message, recipient, message.notice()));
+        }
+        if (user.isEmpty()
+                || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())
+                || isSuperseded(message.notice())) {
+            return Optional.empty();
+        }
+        var maker = new MessageFactory(state, Set.of(message.channel()));
+        return maker.refresh(message.notice()).map(notice -> addressed(message, user.get(), notice));
+    }
+
+    /**
+     * Returns whether the reservation was cancelled or changed after the notice, making a confirmation email
+     * misleading.
+     */
+    private boolean isSuperseded(PersonalNotice notice) {
+        return notice.reservation()
+                .filter(original -> original.status().isOpen())
+                .filter(original -> state.reservation(original.id())
+                        .filter(current -> current.slot().equals(original.slot()))
+                        .isEmpty())
+                .isPresent();
+    }
+
+    private AddressedMessage addressed(QueuedMessage message, User user, PersonalNotice notice) {
+        String language = MessageFormatter.of(translations, user).language().tag();
+        Optional<Seat> seat = notice.seat().flatMap(state::seat);
+        Optional<LoanMessageData> loan =
+                notice.loan().map(news -> LoanMessageData.of(state, news, language, notice.time()));
+        var library = new MessageContent.Library(
+                details(Scope.ALL).map(PlaceDetails::name).orElse(""),
+                site.map(URI::toString).orElse(""),
+                zone(seat.map(Scope::of)
+                        .or(() -> loan.map(LoanMessageData::scope))
+                        .or(() -> waitlistBranch(notice))
+                        .orElse(new Scope(notice.branch(), ""))),
+                CalendarIds.from(state),
+                translations);
+        var letter = new MessageContent(
+                message.id(),
+                notice,
+                user.withPassword(""),
+                seat.map(each -> place(each, language)),
+                library,
+                site.isEmpty() ? List.of() : links.apply(user, notice),
+                loan,
+                seat.map(room -> roomAnswer(message, user, room)).orElse(""));
+        return new AddressedMessage(message, letter, RecipientAddresses.of(user, message));
+    }
+
+    /** Reads the answer from the reservation, because queued messages must not hold what an erasure removes. */
+    private String roomAnswer(QueuedMessage message, User reader, Seat room) {
+        PersonalNotice notice = message.notice();
+        if (message.channel() != MessageChannel.MAIL
+                || notice.kind() != PersonalNotice.Kind.APPROVAL_REQUESTED
+                || !reader.rights().has(Permission.MANAGE, room.branch())) {
+            return "";
+        }
+        return notice.reservation()
+                .flatMap(original -> state.reservation(original.id()))
+                .map(current -> current.details().roomAnswer())
+                .orElse("");
+    }
+
+    /** Returns the branch in which the user waits for the notice's period. */
+    private Optional<Scope> waitlistBranch(PersonalNotice notice) {
+        if (!notice.branch().isEmpty()) {
+            return Optional.empty();
+        }
+        return notice.period()
+                .flatMap(wanted -> state.waitlistOf(notice.user()).stream()
+                        .filter(entry -> entry.desired().equals(Optional.of(wanted.start())))
+                        .findFirst())
+                .map(entry -> new Scope(entry.branch(), ""));
+    }
+
+    private MessageContent.SeatLocation place(Seat seat, String language) {
+        Scope area = Scope.of(seat);
+        return new MessageContent.SeatLocation(
+                seat.displayName(),
+                state.places().detailsOf(area).displayName(language),
+                details(area).map(PlaceDetails::floor).orElse(""),
+                state.places().detailsOf(new Scope(seat.branch(), "")).displayName(language),
+                seat.isRoom());
+    }
+
+    private Optional<PlaceDetails> details(Scope place) {
+        return state.places().details().get(place);
+    }
+
+    private ZoneId zone(Scope place) {
+        try {
+            return ZoneId.of(state.calendars().at(place).zone().zone());
+        } catch (DateTimeException e) {
+            return ZoneOffset.UTC; // the zone is newer than this JDK's time zone data
+        }
+    }
+}

@@ -1,0 +1,304 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.User;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.threads.Threads;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the messages that are queued in the state, and stores the results. If the leader fails between sending and
+ * storing, the next leader sends the message again with the same id. Methods must be called on the courier's thread;
+ * senders run on their own threads.
+ */
+public final class MessageDispatcher implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MessageDispatcher.class);
+
+    private static final int EXPIRED_PER_ROUND_MAX = 100;
+
+    /** The delay before the first retry. It doubles with each further attempt. */
+    private static final Duration RETRY_DELAY_MIN = Duration.ofMinutes(1);
+
+    private static final int BACKOFF_DOUBLINGS_MAX = 7;
+    private static final int RESULTS_PER_ENTRY_MAX = 500;
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final Gateway gateway;
+    private final Map<MessageChannel, MessageSender> senders;
+    private final Optional<URI> site;
+    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> links;
+    private final DeliveryCounters counts;
+    private final ExecutorService executor =
+            Executors.newCachedThreadPool(Threads.named("sender").factory());
+    private final BlockingQueue<Attempt> finishedAttempts = new LinkedBlockingQueue<>();
+    private final Map<MessageChannel, Set<String>> inFlight = new EnumMap<>(MessageChannel.class);
+    private final Map<String, Instant> acceptedAt = new HashMap<>(); // last success, by webhook name
+    private final Instant startedAt;
+
+    /**
+     * @param site the base URL of the web pages
+     * @param links creates the links for a notice
+     */
+    public MessageDispatcher(
+            Gateway gateway,
+            Map<MessageChannel, MessageSender> senders,
+            Optional<URI> site,
+            BiFunction<User, PersonalNotice, List<MessageContent.Link>> links,
+            DeliveryCounters counts) {
+        this.gateway = gateway;
+        this.senders = Map.copyOf(senders);
+        this.site = site;
+        this.links = links;
+        this.counts = counts;
+        this.startedAt = gateway.now();
+        senders.keySet().forEach(channel -> inFlight.put(channel, new HashSet<>()));
+    }
+
+    private record Attempt(QueuedMessage message, String address, DeliveryResult delivery) {}
+
+    Set<MessageChannel> channels() {
+        return senders.keySet();
+    }
+
+    /** Stores the results of finished attempts, and starts the next attempts. */
+    void advance() {
+        storeResults();
+        if (!senders.isEmpty()) {
+            gateway.translations(); // the first call reads the language files, which must not stall the main loop
+        }
+        Instant now = gateway.now();
+        List<DueMessage> due = read(state -> Stream.of(MessageChannel.values())
+                .flatMap(channel -> isAvailable(channel) ? due(state, channel, now) : expired(state, channel, now))
+                .toList());
+        List<String> obsolete = new ArrayList<>();
+        for (DueMessage dueMessage : due) {
+            if (dueMessage.letter().isEmpty()) {
+                obsolete.add(dueMessage.message().id());
+                counts.recordDropped(dueMessage.message().channel(), 1);
+            } else if (inFlight.get(dueMessage.message().channel())
+                    .add(dueMessage.message().id())) {
+                executor.execute(() -> send(dueMessage.letter().get()));
+            }
+        }
+        if (!obsolete.isEmpty()) {
+            propose(new MessagingCommand.SettleMessages(List.of(), obsolete, List.of()));
+        }
+    }
+
+    private boolean isAvailable(MessageChannel channel) {
+        return senders.containsKey(channel) && !senders.get(channel).isDown();
+    }
+
+    /** Logs and counts messages that were not created because the webhook's queue is full. */
+    void recordSkipped(String webhook, int messages) {
+        LOG.warn("event=webhook-full name={} messages={}", webhook, messages);
+        counts.recordDropped(MessageChannel.WEBHOOK, messages);
+    }
+
+    /** @param letter empty if the message is obsolete */
+    private record DueMessage(QueuedMessage message, Optional<MessageContentLoader.AddressedMessage> letter) {}
+
+    /** Returns the channel's messages to send now. Runs on the main loop while the courier's thread waits. */
+    private Stream<DueMessage> due(LibraryState state, MessageChannel channel, Instant now) {
+        var letters = new MessageContentLoader(state, gateway.translations(), site, links);
+        Set<String> sending = inFlight.get(channel);
+        int max = senders.get(channel).concurrentSendsMax();
+        return state.messages().due(channel, now, max + sending.size()).stream()
+                .filter(message -> !sending.contains(message.id()))
+                .limit(Math.max(0, max - sending.size()))
+                .map(message -> new DueMessage(
+                        message, message.usefulUntil().isAfter(now) ? letters.load(message) : Optional.empty()));
+    }
+
+    /** Finds the expired messages of a channel that is disabled or whose server is down. */
+    private static Stream<DueMessage> expired(LibraryState state, MessageChannel channel, Instant now) {
+        return state.messages().due(channel, now, EXPIRED_PER_ROUND_MAX).stream()
+                .filter(message -> !message.usefulUntil().isAfter(now))
+                .map(message -> new DueMessage(message, Optional.empty()));
+    }
+
+    /** Waits until a sender finishes an attempt or {@code endNanos} is reached. Returns whether an attempt finished. */
+    boolean awaitAttempt(long endNanos) {
+        try {
+            Attempt attempt = finishedAttempts.poll(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (attempt != null) {
+                finishedAttempts.add(attempt);
+            }
+            return attempt != null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void send(MessageContentLoader.AddressedMessage addressed) {
+        DeliveryResult delivery;
+        try {
+            delivery = senders.get(addressed.message().channel()).send(addressed.letter(), addressed.target());
+        } catch (RuntimeException e) {
+            LOG.error("event=message-failed id={}", addressed.message().id(), e);
+            delivery = new DeliveryResult.TemporaryFailure(
+                    "the node failed: " + e.getClass().getSimpleName(), RETRY_DELAY_MIN);
+        }
+        finishedAttempts.add(new Attempt(addressed.message(), addressed.target(), delivery));
+    }
+
+    private void storeResults() {
+        List<Attempt> finished = new ArrayList<>();
+        finishedAttempts.drainTo(finished, RESULTS_PER_ENTRY_MAX);
+        if (finished.isEmpty()) {
+            return;
+        }
+        List<String> sent = new ArrayList<>();
+        List<String> dropped = new ArrayList<>();
+        List<MessagingCommand.Postponed> postponed = new ArrayList<>();
+        for (Attempt attempt : finished) {
+            List<String> done = attempt.delivery() instanceof DeliveryResult.Sent ? sent : dropped;
+            scheduleRetry(attempt)
+                    .ifPresentOrElse(
+                            postponed::add, () -> done.add(attempt.message().id()));
+        }
+        try {
+            finished.forEach(this::markIfAddressUnknown);
+            propose(new MessagingCommand.SettleMessages(sent, dropped, postponed));
+        } catch (RuntimeException e) {
+            finishedAttempts.addAll(finished); // retry storing the results, not sending
+            throw e;
+        }
+        finished.forEach(attempt -> {
+            inFlight.get(attempt.message().channel()).remove(attempt.message().id());
+            count(attempt, dropped);
+        });
+        finished.stream()
+                .filter(attempt -> attempt.message().channel() == MessageChannel.WEBHOOK)
+                .forEach(attempt -> disableIfDead(
+                        attempt, dropped.contains(attempt.message().id())));
+    }
+
+    private void count(Attempt attempt, List<String> dropped) {
+        if (attempt.delivery() instanceof DeliveryResult.TemporaryFailure
+                && dropped.contains(attempt.message().id())) {
+            counts.recordDropped(attempt.message().channel(), 1);
+        } else {
+            counts.recordAttempt(attempt.message().channel(), attempt.delivery());
+        }
+    }
+
+    private void markIfAddressUnknown(Attempt attempt) {
+        if (attempt.delivery() instanceof DeliveryResult.PermanentFailure never && never.isUnknownAddress()) {
+            propose(new LibraryCommand.MarkAddress(attempt.message().notice().user(), attempt.address(), true));
+        }
+    }
+
+    /** Schedules a retry. Returns empty if the message was sent, failed permanently, or would arrive too late. */
+    private Optional<MessagingCommand.Postponed> scheduleRetry(Attempt attempt) {
+        QueuedMessage message = attempt.message();
+        return switch (attempt.delivery()) {
+            case DeliveryResult.Sent sent -> Optional.empty();
+            case DeliveryResult.PermanentFailure(String problem, boolean isUnknownAddress) -> {
+                LOG.warn(
+                        "event=message-refused id={} user={} problem={}",
+                        message.id(),
+                        message.notice().user(),
+                        problem);
+                yield Optional.empty();
+            }
+            case DeliveryResult.TemporaryFailure(String problem, Duration delay) -> {
+                // Don't back off if the server is down: the message must be ready as soon as the server recovers.
+                Instant until = gateway.now().plus(isAvailable(message.channel()) ? backoff(message, delay) : delay);
+                if (until.isAfter(message.usefulUntil())) {
+                    LOG.warn("event=message-too-late id={} problem={}", message.id(), problem);
+                    yield Optional.empty();
+                }
+                yield Optional.of(new MessagingCommand.Postponed(message.id(), until, problem));
+            }
+        };
+    }
+
+    /** Returns an exponential backoff, capped so that another attempt is possible before the message expires. */
+    private Duration backoff(QueuedMessage message, Duration atLeast) {
+        Duration exponential = RETRY_DELAY_MIN.multipliedBy(1L << Math.min(message.attempts(), BACKOFF_DOUBLINGS_MAX));
+        Duration half = Duration.between(gateway.now(), message.usefulUntil()).dividedBy(2);
+        return Stream.of(exponential, half, QueuedMessage.RETRY_DELAY_MAX)
+                .min(Comparator.naturalOrder())
+                .filter(delay -> delay.compareTo(atLeast) > 0)
+                .orElse(atLeast);
+    }
+
+    /** Disables a webhook that fails permanently, or that has accepted nothing during a message's entire lifetime. */
+    private void disableIfDead(Attempt attempt, boolean isDropped) {
+        QueuedMessage message = attempt.message();
+        switch (attempt.delivery()) {
+            case DeliveryResult.Sent sent -> acceptedAt.put(message.target(), gateway.now());
+            case DeliveryResult.PermanentFailure never -> disableWebhook(message.target(), never.problem());
+            case DeliveryResult.TemporaryFailure(String problem, Duration delay) -> {
+                Instant accepted = acceptedAt.getOrDefault(message.target(), startedAt);
+                if (isDropped && accepted.isBefore(message.notice().time())) {
+                    disableWebhook(message.target(), problem);
+                }
+            }
+        }
+    }
+
+    private void disableWebhook(String webhook, String problem) {
+        read(state -> state.messages().webhook(webhook))
+                .filter(Webhook::isEnabled)
+                .ifPresent(enabled -> {
+                    LOG.warn("event=webhook-off name={} problem={}", webhook, problem);
+                    propose(new MessagingCommand.SetWebhook(enabled.disabled(problem)));
+                });
+    }
+
+    private void propose(LibraryCommand command) {
+        valueOrThrow(gateway.propose(Call.bySystem("", TIMEOUT), command, answer -> true)
+                .join());
+    }
+
+    private <R> R read(Function<LibraryState, R> query) {
+        return valueOrThrow(gateway.read(Call.bySystem("", TIMEOUT), query).join());
+    }
+
+    public static <R> R valueOrThrow(Result<R> result) {
+        return switch (result) {
+            case Result.Ok<R>(R value, Result.Basis basis) -> value;
+            case Result.Failed<R>(var failure, Result.Basis basis) ->
+                throw new IllegalStateException("no answer: " + failure);
+        };
+    }
+
+    @Override
+    public void close() {
+        executor.shutdownNow();
+    }
+}

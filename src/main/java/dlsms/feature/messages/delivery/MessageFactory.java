@@ -1,0 +1,261 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.Cluster;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.Offer;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.MessageQueue;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.SeatId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides which messages to create for a notice, and when they expire. Reads the state, so it must run on the main
+ * loop.
+ */
+public final class MessageFactory {
+
+    /** The default lifetime of a message, after which it is no longer sent. */
+    private static final Duration DEFAULT_LIFETIME = Duration.ofDays(3);
+
+    private static final int CLUSTER_PREFIX_CHARS = 8;
+
+    /**
+     * The lifetime of a message about a free seat that is not held. It is short because such seats are quickly taken.
+     */
+    private static final Duration FREE_SEAT_LIFETIME = Duration.ofHours(1);
+
+    /**
+     * The queue limit for webhook messages. At this size, a webhook that has used up its share gets no new messages, so
+     * an unreachable receiver delays neither people nor other receivers. Operators can replay the skipped messages.
+     */
+    static final int WEBHOOK_MESSAGES_MAX = 20_000;
+
+    private final LibraryState state;
+    private final Set<MessageChannel> channels;
+    private final SortedMap<String, Integer> skipped = new TreeMap<>();
+
+    // Cached by branch, because finding the staff scans all accounts.
+    private final Map<String, List<User>> staff = new TreeMap<>();
+
+    /** @param channels the channels that this node can send through */
+    MessageFactory(LibraryState state, Set<MessageChannel> channels) {
+        this.state = state;
+        this.channels = channels;
+    }
+
+    /**
+     * Prefixes an id with the cluster's id, because another cluster, such as a test installation, uses the same
+     * numbers.
+     */
+    public static String withClusterPrefix(Optional<Cluster> cluster, String id) {
+        return cluster.map(known -> known.id()
+                                        .substring(
+                                                0,
+                                                Math.min(
+                                                        CLUSTER_PREFIX_CHARS,
+                                                        known.id().length())) + "-")
+                        .orElse("")
+                + id;
+    }
+
+    /**
+     * Returns one message per webhook and per channel that the user has chosen. An outdated notice yields no messages.
+     */
+    Stream<QueuedMessage> create(PersonalNotice derived, String localId) {
+        PersonalNotice notice = forLevel(derived, state.level());
+        if (notice.kind().isExtended() && !state.has(Behaviour.EXTENDED_NOTICES)) {
+            return Stream.empty();
+        }
+        String id = withClusterPrefix(state.cluster(), localId);
+        if (notice.isForStaff()) {
+            return refresh(notice).stream()
+                    .flatMap(current -> Stream.concat(toStaff(current, id), toWebhooks(current, id)));
+        }
+        return state.user(notice.user()).filter(user -> !user.isErased()).stream()
+                .flatMap(user -> refresh(notice).stream()
+                        .flatMap(current -> Stream.concat(create(user, current, id), toWebhooks(current, id))));
+    }
+
+    /** Returns the notice without the fields that nodes of this level would lose. */
+    public static PersonalNotice forLevel(PersonalNotice notice, Level level) {
+        return level.has(Behaviour.EXTENDED_NOTICES) ? notice : notice.replacing(Optional.empty());
+    }
+
+    private Stream<QueuedMessage> toStaff(PersonalNotice notice, String id) {
+        String branch = notice.seat().flatMap(state::seat).orElseThrow().branch();
+        return staff
+                .computeIfAbsent(
+                        branch,
+                        any -> state.users().stream()
+                                .filter(user -> user.rights().has(Permission.MANAGE, branch))
+                                .toList())
+                .stream()
+                .flatMap(user -> create(user, notice.withRecipient(user.id()), id + "-" + user.id()));
+    }
+
+    private Stream<QueuedMessage> toWebhooks(PersonalNotice notice, String id) {
+        if (!channels.contains(MessageChannel.WEBHOOK)) {
+            return Stream.empty();
+        }
+        List<QueuedMessage> created = new ArrayList<>();
+        for (Webhook webhook : state.messages().webhooks()) {
+            if (!webhook.isEnabled() || !webhook.isSubscribedTo(notice)) {
+                continue;
+            }
+            if (isFull(webhook)) {
+                skipped.merge(webhook.name(), 1, Integer::sum);
+            } else {
+                created.add(toWebhook(webhook.name(), notice, id, notice.time()));
+            }
+        }
+        return created.stream();
+    }
+
+    private boolean isFull(Webhook webhook) {
+        MessageQueue queue = state.messages();
+        return queue.size(MessageChannel.WEBHOOK) >= WEBHOOK_MESSAGES_MAX
+                && queue.sizeFor(webhook)
+                        >= WEBHOOK_MESSAGES_MAX / queue.webhooks().size();
+    }
+
+    /** Returns, for each webhook, how many messages were skipped because its queue is full. */
+    SortedMap<String, Integer> skipped() {
+        return skipped;
+    }
+
+    /**
+     * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
+     */
+    public static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
+        // A webhook message names the user whom it concerns.
+        PersonalNotice sent = notice.isForStaff()
+                ? notice.withRecipient(notice.reservation().orElseThrow().user())
+                : notice;
+        return new QueuedMessage(
+                id + "-webhook-" + name, MessageChannel.WEBHOOK, name, sent, now.plus(DEFAULT_LIFETIME));
+    }
+
+    private Stream<QueuedMessage> create(User user, PersonalNotice notice, String id) {
+        return MessagePreferences.channelsFor(user, notice).stream()
+                .filter(channels::contains)
+                .flatMap(channel -> RecipientAddresses.targets(user, channel).stream()
+                        .map(target -> new QueuedMessage(
+                                id(id, channel, target), channel, target, notice, expiresAt(notice))));
+    }
+
+    private static String id(String id, MessageChannel channel, String target) {
+        return id + "-" + channel.name().toLowerCase(Locale.ROOT) + (target.isEmpty() ? "" : "-" + target);
+    }
+
+    public static Instant expiresAt(PersonalNotice notice) {
+        return switch (notice.kind()) {
+            case SEAT_FREE, CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
+                notice.until().orElse(notice.time().plus(FREE_SEAT_LIFETIME));
+            case LOAN -> notice.until().orElse(notice.time().plus(DEFAULT_LIFETIME));
+            default ->
+                notice.reservation()
+                        .map(reservation -> reservation.slot().end())
+                        .filter(end -> end.isAfter(notice.time()))
+                        .orElse(notice.time().plus(DEFAULT_LIFETIME));
+        };
+    }
+
+    /**
+     * Returns the notice updated from the current state, for example with the end of an offer. Returns empty if the
+     * notice is outdated: the free seat was taken, the user has checked in, or the reservation was cancelled.
+     */
+    Optional<PersonalNotice> refresh(PersonalNotice notice) {
+        return switch (notice.kind()) {
+            case SEAT_FREE -> refreshFreeSeat(notice);
+            case CHECK_IN_SOON -> ifUnchanged(notice, Reservation.Status.CONFIRMED);
+            case ENDS_SOON, CLOSES_SOON ->
+                ifUnchanged(notice, Reservation.Status.CHECKED_IN).map(this::withEndKind);
+            case INVITED ->
+                ifReservationMatches(
+                                notice,
+                                now -> now.status().isOpen() && now.party().awaitsAnswerOf(notice.user()))
+                        .map(invitation -> invitation.withHostName(state::user));
+            case MEETING_SOON ->
+                ifReservationMatches(
+                        notice, now -> now.status().isOpen() && now.party().isConfirmedBy(notice.user()));
+            case APPROVAL_REQUESTED -> ifReservationMatches(notice, Reservation::awaitsApproval);
+            case ACCOUNT_ENDS ->
+                state.user(notice.user())
+                        .filter(user -> user.lifecycle().expiresAt().equals(notice.until()))
+                        .map(same -> notice);
+            case LOAN ->
+                notice.loan()
+                        .filter(news -> new LoanNoticeCheck(news, state.loans()).isCurrent())
+                        .map(same -> notice);
+            case REPORTED_EMPTY -> ifReservationMatches(notice, Reservation::isReportedEmpty);
+            case PAUSED, PAUSED_HERE ->
+                state.user(notice.user())
+                        .filter(user -> user.details().penalties().stream()
+                                .anyMatch(each -> each.pausedUntil().isPresent()))
+                        .map(same -> notice);
+            default -> Optional.of(notice);
+        };
+    }
+
+    /** Changes an "ends soon" notice to "closes soon" if the place closes then, so that no extension is offered. */
+    private PersonalNotice withEndKind(PersonalNotice notice) {
+        Instant end = notice.reservation().orElseThrow().slot().end();
+        boolean staysOpen = notice.seat()
+                .flatMap(state::seat)
+                .filter(seat -> state.calendars().at(seat).isOpen(end, end.plus(Duration.ofMinutes(1))))
+                .isPresent();
+        return notice.withKind(staysOpen ? PersonalNotice.Kind.ENDS_SOON : PersonalNotice.Kind.CLOSES_SOON);
+    }
+
+    private Optional<PersonalNotice> refreshFreeSeat(PersonalNotice notice) {
+        SeatId seat = notice.seat().orElseThrow();
+        return state.waitlistOf(notice.user()).stream()
+                .filter(entry -> entry.notified().isPresent())
+                .filter(entry -> entry.offer().map(Offer::seat).orElse(seat).equals(seat))
+                .filter(entry -> entry.span()
+                        .flatMap(span -> state.overlapping(seat, span))
+                        .isEmpty())
+                .findFirst()
+                .map(entry -> {
+                    PersonalNotice offered = entry.offer()
+                            .map(offer -> notice.until(offer.until()))
+                            .orElse(notice);
+                    return entry.span().map(offered::period).orElse(offered);
+                });
+    }
+
+    private Optional<PersonalNotice> ifUnchanged(PersonalNotice notice, Reservation.Status status) {
+        return ifReservationMatches(
+                notice,
+                now -> now.status() == status
+                        && now.slot().equals(notice.reservation().orElseThrow().slot()));
+    }
+
+    /** Returns the notice if its reservation meets the condition now. */
+    private Optional<PersonalNotice> ifReservationMatches(PersonalNotice notice, Predicate<Reservation> condition) {
+        return notice.reservation()
+                .flatMap(original -> state.reservation(original.id()))
+                .filter(condition)
+                .map(same -> notice);
+    }
+}

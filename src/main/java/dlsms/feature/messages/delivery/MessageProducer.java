@@ -1,0 +1,313 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.Announcement;
+import dlsms.core.model.MessageProgress;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.MessageQueue;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.threads.Threads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns notices into messages, on the leader. The messages are queued in the replicated state until
+ * {@link MessageDispatcher} has sent them, so this class never waits for a mail server, and a new leader continues
+ * where the previous one stopped. Runs on its own thread.
+ */
+public final class MessageProducer implements AutoCloseable {
+
+    /** The queue size at which no new messages are created. Further events stay in the outbox until there is room. */
+    static final int QUEUED_MESSAGES_MAX = 100_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MessageProducer.class);
+
+    private static final long ROUND_MILLIS = 500;
+    private static final long ROUND_DELAY_MILLIS = 1; // short, because each round already lasts ROUND_MILLIS
+    private static final int MESSAGES_PER_ENTRY_MAX = 500;
+
+    /** The maximum number of notice batches per round. At 20,000 reservations per second, a round has two. */
+    private static final int BATCHES_PER_ROUND_MAX = 100;
+
+    /** The read position is stored after at most this many entries, so that a new leader has little to reread. */
+    private static final long CHECKPOINT_INTERVAL_ENTRIES = 50_000;
+
+    private static final Duration REMINDER_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration CATCH_UP_THRESHOLD = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final Gateway gateway;
+    private final GuestMessageLimit guestLimit = new GuestMessageLimit();
+    private final PersonalNotices notices;
+    private final Set<MessageChannel> channels;
+    private final MessageDispatcher dispatcher;
+    private final ScheduledExecutorService executor =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("courier").factory());
+
+    // The in-memory read position, ahead of the stored one. This field and those below are confined to the courier's
+    // thread.
+    private NoticeId scannedTo = NoticeId.after(0);
+    private Instant remindedTo = Instant.MIN;
+    private Optional<Remainder> remainder = Optional.empty();
+
+    /**
+     * Notices that were read but did not fit into the previous batch.
+     *
+     * @param after the last notice of that batch
+     */
+    private record Remainder(NoticeId after, PersonalNotices.Batch batch) {}
+
+    public MessageProducer(Gateway gateway, PersonalNotices notices, MessageDispatcher dispatcher) {
+        this.gateway = gateway;
+        this.notices = notices;
+        this.dispatcher = dispatcher;
+        this.channels = dispatcher.channels();
+    }
+
+    public void start() {
+        if (!channels.isEmpty()) {
+            executor.scheduleWithFixedDelay(this::runRound, ROUND_MILLIS, ROUND_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void runRound() {
+        long endNanos = System.nanoTime() + Duration.ofMillis(ROUND_MILLIS).toNanos();
+        createAndSend();
+        // Give the senders more messages as soon as they finish, until the round is over.
+        while (isActiveLeader() && dispatcher.awaitAttempt(endNanos)) {
+            runLoggingFailure(dispatcher::advance);
+        }
+        LockSupport.parkNanos(endNanos - System.nanoTime()); // a follower skips the loop above
+    }
+
+    public void createAndSend() {
+        if (isActiveLeader()) {
+            runLoggingFailure(this::createAllMessages);
+            runLoggingFailure(dispatcher::advance);
+        }
+    }
+
+    private boolean isActiveLeader() {
+        return gateway.node().isLeader() && gateway.has(Behaviour.MESSAGES);
+    }
+
+    /** Runs one step and logs any failure, so that queued messages are sent even if creating new ones fails. */
+    private void runLoggingFailure(Runnable part) {
+        try {
+            part.run();
+        } catch (RuntimeException e) {
+            if (!executor.isShutdown()) {
+                LOG.warn("event=messages-failed", e);
+            }
+        }
+    }
+
+    private void createAllMessages() {
+        Optional<Position> position = position();
+        for (int part = 0;
+                part < BATCHES_PER_ROUND_MAX
+                        && position.filter(this::createBatch).isPresent();
+                part++) {
+            dispatcher.advance(); // start sending before the whole backlog is read
+            position = position();
+        }
+        // Use the absolute difference, because remindedTo is in the future if the clock was set back.
+        if (Duration.between(remindedTo, gateway.now()).abs().compareTo(REMINDER_INTERVAL) >= 0) {
+            position().ifPresent(this::queueReminders);
+        }
+    }
+
+    /** @param applied the index of the last entry that this node has applied */
+    private record Position(MessageProgress progress, long applied) {}
+
+    /** Returns the position from which to create messages, or empty if none should be created now. */
+    private Optional<Position> position() {
+        boolean isCatchingUp = isCatchingUp();
+        long applied = gateway.appliedIndex();
+        // A stalled leader may have been replaced, so this read is confirmed by a majority.
+        MessageQueue.QueueStatus fill = read(state -> state.messages().status());
+        if (fill.progress().isEmpty() && !isCatchingUp) {
+            // Start at the current entry: events from before messages were enabled are not sent.
+            propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
+        }
+        return fill.userMessageCount() < QUEUED_MESSAGES_MAX
+                ? fill.progress().map(known -> new Position(known, applied))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether long-overdue reservations are still being expired, as after a restore. The resulting no-shows may
+     * be spurious.
+     */
+    private boolean isCatchingUp() {
+        Instant threshold = gateway.now().minus(CATCH_UP_THRESHOLD);
+        return gateway.machine().nextDue().filter(threshold::isAfter).isPresent();
+    }
+
+    /** Creates the messages for one batch of notices. Returns whether more notices remain. */
+    private boolean createBatch(Position position) {
+        MessageProgress stored = position.progress();
+        NoticeId from = laterPosition(stored.lastProcessed(), scannedTo, position.applied());
+        PersonalNotices.Batch batch = remainder
+                .filter(left -> left.after().equals(from))
+                .map(Remainder::batch)
+                .orElseGet(() -> noticesFrom(from));
+        List<PersonalNotice> next = batch.notices().stream()
+                .filter(notice -> notice.id().compareTo(from) > 0)
+                .limit(MESSAGES_PER_ENTRY_MAX)
+                .toList();
+        boolean isLastBatch = next.size() < MESSAGES_PER_ENTRY_MAX;
+        NoticeId to = isLastBatch
+                ? NoticeId.after(Math.max(batch.through(), from.index() - 1))
+                : next.getLast().id();
+        remainder = isLastBatch ? Optional.empty() : Optional.of(new Remainder(to, batch));
+        List<QueuedMessage> messages = createMessages(
+                next, (maker, notice) -> maker.create(notice, notice.id().toString()));
+        List<Announcement.Part> affected = announcementParts(next);
+        if (!messages.isEmpty()
+                || !affected.isEmpty()
+                || to.index() - stored.lastProcessed().index() > CHECKPOINT_INTERVAL_ENTRIES) {
+            var progress = new MessageProgress(to, stored.remindedUntil());
+            propose(new MessagingCommand.QueueMessages(
+                    Optional.of(stored.lastProcessed()), Optional.of(progress), messages, affected));
+            // Continue from the stored position, because another leader may have advanced it first.
+            scannedTo = NoticeId.after(0);
+        } else {
+            scannedTo = to;
+        }
+        return to.index() <= position.applied();
+    }
+
+    private PersonalNotices.Batch noticesFrom(NoticeId from) {
+        boolean ofAllUsers = channels.contains(MessageChannel.WEBHOOK)
+                && read(state -> state.messages().webhooks()).stream()
+                        .anyMatch(each -> each.isEnabled() && each.ownActions());
+        PersonalNotices.Batch batch = notices.forMessages(
+                from.index() - 1, ofAllUsers ? user -> true : gateway.machine().userAccess()::wantsOwnActions);
+        if (batch.missed() > 0) {
+            LOG.warn("event=messages-missed after={} entries={}", from.index() - 1, batch.missed());
+        }
+        return batch;
+    }
+
+    /** @param skipped the number of skipped messages for each webhook whose queue is full */
+    private record CreatedMessages(List<QueuedMessage> messages, Map<String, Integer> skipped) {}
+
+    private <T> List<QueuedMessage> createMessages(
+            List<T> sources, BiFunction<MessageFactory, T, Stream<QueuedMessage>> create) {
+        if (sources.isEmpty()) {
+            return List.of();
+        }
+        CreatedMessages created = read(state -> {
+            var maker = new MessageFactory(state, channels);
+            return new CreatedMessages(
+                    sources.stream().flatMap(each -> create.apply(maker, each)).toList(), maker.skipped());
+        });
+        created.skipped().forEach(dispatcher::recordSkipped);
+        return created.messages().stream().filter(guestLimit::tryAcquire).toList();
+    }
+
+    private static List<Announcement.Part> announcementParts(List<PersonalNotice> next) {
+        SortedMap<Long, List<PersonalNotice>> byEntry = next.stream()
+                .filter(notice -> notice.kind().isChangeByStaff())
+                .collect(Collectors.groupingBy(notice -> notice.id().index(), TreeMap::new, Collectors.toList()));
+        return byEntry.values().stream()
+                .map(ofEntry -> new Announcement.Part(
+                        ofEntry.getFirst().id().index(),
+                        ofEntry.getFirst().time(),
+                        ofEntry.getFirst().reason(),
+                        ofEntry.stream().map(PersonalNotice::user).toList()))
+                .toList();
+    }
+
+    /** Queues the due reminders in batches, because thousands of reservations may start at the same time. */
+    private void queueReminders(Position position) {
+        Slot time = reminderPeriod(position.progress().remindedUntil());
+        if (time.length().compareTo(REMINDER_INTERVAL) < 0) {
+            return;
+        }
+        NoticeId readTo = position.progress().lastProcessed();
+        List<Reminders.Reminder> due =
+                Reminders.due(read(LibraryState::timetable), time, readTo).toList();
+        boolean hasQueued = false;
+        for (int at = 0; at < due.size(); at += MESSAGES_PER_ENTRY_MAX) {
+            List<Reminders.Reminder> part = due.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, due.size()));
+            List<QueuedMessage> messages =
+                    createMessages(part, (maker, each) -> maker.create(each.notice(), each.id()));
+            if (!messages.isEmpty()) {
+                propose(new MessagingCommand.QueueMessages(messages));
+                hasQueued = true;
+            }
+        }
+        if (hasQueued) {
+            propose(Optional.of(readTo), new MessageProgress(readTo, time.end()));
+        }
+        remindedTo = time.end();
+    }
+
+    /**
+     * Returns the later of the stored and the local read position. A local position from before a restore is ignored.
+     */
+    private static NoticeId laterPosition(NoticeId stored, NoticeId scanned, long applied) {
+        return scanned.compareTo(stored) > 0 && scanned.index() <= applied + 1 ? scanned : stored;
+    }
+
+    /**
+     * Returns the period whose reminders are due. The period is capped to avoid sending stale reminders after a long
+     * outage.
+     */
+    private Slot reminderPeriod(Instant stored) {
+        Instant now = gateway.now();
+        Instant earliest = now.minus(Reminders.LEAD_TIME);
+        Instant from = Stream.of(stored, remindedTo, earliest)
+                .filter(moment -> !moment.isAfter(now)) // ignore times from before a clock reset
+                .max(Instant::compareTo)
+                .orElse(now);
+        return new Slot(from, now);
+    }
+
+    private void propose(Optional<NoticeId> after, MessageProgress progress) {
+        propose(new MessagingCommand.QueueMessages(after, Optional.of(progress), List.of(), List.of()));
+    }
+
+    private void propose(LibraryCommand command) {
+        MessageDispatcher.valueOrThrow(gateway.propose(Call.bySystem("", TIMEOUT), command, answer -> true)
+                .join());
+    }
+
+    private <R> R read(Function<LibraryState, R> query) {
+        return MessageDispatcher.valueOrThrow(
+                gateway.read(Call.bySystem("", TIMEOUT), query).join());
+    }
+
+    @Override
+    public void close() {
+        executor.shutdownNow();
+        dispatcher.close();
+    }
+}

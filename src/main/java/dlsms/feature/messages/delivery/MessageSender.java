@@ -1,0 +1,24 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.feature.messages.text.MessageContent;
+
+/** Sends messages through one channel. Thread-safe. */
+public interface MessageSender {
+
+    /** Returns the maximum number of messages that can be sent concurrently. */
+    default int concurrentSendsMax() {
+        return 100;
+    }
+
+    /** Returns whether the channel's server failed recently, so that sending should not be attempted now. */
+    default boolean isDown() {
+        return false;
+    }
+
+    /**
+     * Sends a message. Must return within 30 seconds, and must report failures in the result instead of throwing.
+     *
+     * @param target the email address, the id of the browser, or the name of the webhook
+     */
+    DeliveryResult send(MessageContent letter, String target);
+}

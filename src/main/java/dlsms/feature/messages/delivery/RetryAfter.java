@@ -1,0 +1,41 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.QueuedMessage;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/** Reads the {@code Retry-After} header, which holds seconds or a date (RFC 9110, section 10.2.3). */
+public final class RetryAfter {
+
+    private RetryAfter() {}
+
+    /**
+     * Returns the delay that a response asks for, between {@code min} and {@link QueuedMessage#RETRY_DELAY_MAX}. The
+     * queue would attribute a longer delay to a wrong clock, and retry at once.
+     */
+    public static Duration of(HttpResponse<?> response, Instant now, Duration min) {
+        return response.headers()
+                .firstValue("Retry-After")
+                .flatMap(text -> parse(text, now))
+                .filter(delay -> delay.compareTo(min) > 0)
+                .map(delay ->
+                        delay.compareTo(QueuedMessage.RETRY_DELAY_MAX) > 0 ? QueuedMessage.RETRY_DELAY_MAX : delay)
+                .orElse(min);
+    }
+
+    private static Optional<Duration> parse(String text, Instant now) {
+        if (text.matches("[0-9]{1,9}")) {
+            return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
+        }
+        try {
+            return Optional.of(Duration.between(now, ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME)));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+}

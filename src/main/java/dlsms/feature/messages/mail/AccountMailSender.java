@@ -1,0 +1,90 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.User;
+import dlsms.feature.messages.delivery.DeliveryResult;
+import dlsms.feature.messages.text.MessageFormatter;
+import dlsms.integration.language.Translations;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import dlsms.threads.Threads;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the codes with which users confirm their email address or reset their password. Thread-safe. */
+public final class AccountMailSender implements EmailCodeSender, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AccountMailSender.class);
+
+    /** How long a node that stops waits for the emails that are being sent. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ExecutorService executor =
+            Executors.newThreadPerTaskExecutor(Threads.named("sender").factory());
+    private final MailSender mails;
+    private final Supplier<Translations> translations;
+
+    public AccountMailSender(MailSender mails, Supplier<Translations> translations) {
+        this.mails = mails;
+        this.translations = translations;
+    }
+
+    @Override
+    public CompletableFuture<Result<Inputs.Success>> send(User recipient, String email, String code) {
+
+        return CompletableFuture.supplyAsync(
+                () -> switch (mails.sendShortMail(
+                        MessageFormatter.of(translations.get(), recipient), "code", Map.of("code", code), email)) {
+                    case DeliveryResult.Sent sent -> Result.ok(new Inputs.Success());
+                    case DeliveryResult.TemporaryFailure(String problem, Duration retryDelay) ->
+                        Result.failed(new Failure.Busy("mailServer", retryDelay.toMillis()));
+                    case DeliveryResult.PermanentFailure never ->
+                        Result.failed(Failure.Invalid.of(
+                                Failure.InvalidReason.BAD_VALUE, "email", "The mail server refuses this address"));
+                },
+                executor);
+    }
+
+    @Override
+    public void sendToOwner(User owner, String text, Map<String, String> values) {
+        Profile profile = owner.details().profile();
+        executor.execute(() -> {
+            boolean isSent = mails.tryAcquirePermit()
+                    && mails.sendShortMail(
+                                    MessageFormatter.of(translations.get(), owner),
+                                    text,
+                                    values,
+                                    profile.get(ProfileField.EMAIL))
+                            instanceof DeliveryResult.Sent;
+            if (!isSent) {
+                LOG.warn("event=account-mail-failed user={} text={}", owner.number(), text);
+            }
+        });
+    }
+
+    @Override
+    public boolean isDown() {
+        return mails.isDown();
+    }
+
+    @Override
+    public void close() {
+        executor.shutdown();
+        try {
+            if (!executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                executor.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

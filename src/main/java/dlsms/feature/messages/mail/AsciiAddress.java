@@ -1,0 +1,35 @@
+package dlsms.feature.messages.mail;
+
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import java.net.IDN;
+import java.nio.charset.StandardCharsets;
+
+/** Converts email addresses to ASCII. SMTP would otherwise send only the low byte of each letter: another address. */
+final class AsciiAddress {
+
+    private AsciiAddress() {}
+
+    static InternetAddress of(String address) throws AddressException {
+        int domainStart = address.lastIndexOf('@') + 1;
+        String ascii = address.substring(0, domainStart) + punycode(address.substring(domainStart));
+        if (!isAscii(ascii)) {
+            throw new AddressException("it has letters that can't be written in ASCII");
+        }
+        return new InternetAddress(ascii, true);
+    }
+
+    /** Returns the domain's ASCII form, or the domain itself if the JDK would change its letters, as from ß to ss. */
+    private static String punycode(String domain) {
+        try {
+            String ascii = IDN.toASCII(domain);
+            return IDN.toUnicode(ascii).equalsIgnoreCase(domain) ? ascii : domain;
+        } catch (IllegalArgumentException e) {
+            return domain;
+        }
+    }
+
+    private static boolean isAscii(String text) {
+        return StandardCharsets.US_ASCII.newEncoder().canEncode(text);
+    }
+}

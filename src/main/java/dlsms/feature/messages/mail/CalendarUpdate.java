@@ -1,0 +1,102 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.core.model.Guest;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageText;
+import dlsms.feature.reservations.PersonalCalendars;
+import dlsms.integration.language.Language;
+import dlsms.integration.sheet.CalendarFile;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The calendar update that is attached to a message. Calendar feeds contain the same events. */
+public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, Instant time) {
+
+    /** Returns the calendar update for a letter, or empty if the letter does not affect the calendar. */
+    public static Optional<CalendarUpdate> of(MessageContent letter) {
+        PersonalNotice notice = letter.notice();
+        return switch (notice.kind()) {
+            case RESERVED, MOVED, CHANGED, STAYED_AWAY, SEAT_RESTORED, OWN_RESERVED, OWN_CHANGED -> of(letter, false);
+            case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(letter, true);
+            case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED, DRAW_WON -> of(letter, false);
+            case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> Optional.empty();
+            case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> Optional.empty();
+            case GUEST_DECLINED ->
+                of(letter, false).filter(update -> update.event().isTentative());
+            case OWN_DECLINED -> of(letter, true);
+            case MEETING_MOVED, MEETING_CHANGED, MEETING_CONFIRMED ->
+                mayBeInCalendar(notice) ? of(letter, false) : Optional.empty();
+            case MEETING_CANCELLED -> mayBeInCalendar(notice) ? of(letter, true) : Optional.empty();
+            case INVITED, MEETING_SOON, APPROVAL_REQUESTED, LOAN, REPORTED_EMPTY -> Optional.empty();
+            case SEAT_FREE,
+                    WAITS_ON,
+                    CLOSED_THEN,
+                    LENT_SEAT_CLOSED,
+                    WAIT_ENDED,
+                    TAKEN_OFF_WAITLIST,
+                    PAUSED,
+                    PAUSED_HERE,
+                    PAUSE_LIFTED,
+                    NO_SHOW_WITHDRAWN,
+                    BLOCKED,
+                    UNBLOCKED,
+                    PASSWORD_SET,
+                    ACCOUNT_ENDS,
+                    CHECK_IN_SOON,
+                    ENDS_SOON,
+                    CLOSES_SOON,
+                    OWN_CHECKED_IN,
+                    OWN_CHECKED_OUT,
+                    OFFER_OVER -> Optional.empty();
+        };
+    }
+
+    /** Returns whether the guest has confirmed, or was removed from the list, so that their answer is unknown. */
+    private static boolean mayBeInCalendar(PersonalNotice notice) {
+        return notice.reservation()
+                .flatMap(room -> room.party().guest(notice.user()))
+                .map(Guest::hasConfirmed)
+                .orElse(true);
+    }
+
+    private static Optional<CalendarUpdate> of(MessageContent letter, boolean isCancellation) {
+        PersonalNotice notice = letter.notice();
+        return notice.reservation()
+                .flatMap(reservation -> letter.place().map(place -> event(letter, reservation, place)))
+                .map(event -> new CalendarUpdate(isCancellation, event, notice.time()));
+    }
+
+    private static CalendarFile.Event event(
+            MessageContent letter, Reservation reservation, MessageContent.SeatLocation place) {
+        Language texts = MessageText.words(letter).language();
+        var origin = ReservationDetails.Origin.of(reservation);
+        return new CalendarFile.Event(
+                letter.library().calendarIds().of(reservation),
+                CalendarFile.revision(origin.created(), letter.notice().time()),
+                reservation.slot().start(),
+                reservation.slot().end(),
+                PersonalCalendars.title(texts, place.seat(), place.isRoom(), place.area(), reservation.isPending()),
+                place.branch(),
+                reservation.isPending(),
+                PersonalCalendars.link(letter.library().siteUrl(), reservation),
+                PersonalCalendars.titleLanguage(texts));
+    }
+
+    /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */
+    String method() {
+        return isCancellation ? "CANCEL" : "REQUEST";
+    }
+
+    /**
+     * @param organizer the library's email address
+     * @param attendee the reader's email address
+     */
+    public byte[] file(String organizer, String attendee) {
+        return isCancellation
+                ? CalendarFile.cancellation(event, time, organizer, attendee)
+                : CalendarFile.invitation(event, time, organizer, attendee);
+    }
+}

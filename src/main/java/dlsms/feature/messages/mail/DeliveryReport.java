@@ -1,0 +1,140 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.feature.messages.text.SingleLine;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Part;
+import jakarta.mail.Session;
+import jakarta.mail.internet.ContentType;
+import jakarta.mail.internet.InternetHeaders;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.IntStream;
+
+/**
+ * A delivery status notification (RFC 3464) about an email that the library sent.
+ *
+ * @param token the not yet verified token from {@link BounceTokens}
+ * @param failures the status code and the server's text for each failed recipient; empty if the email is only delayed
+ */
+record DeliveryReport(String token, List<String> failures) {
+
+    /** The number of bytes read from each email. The rest is ignored. */
+    static final int MAIL_BYTES_MAX = 256 << 10;
+
+    /** An email with more lines that may start a MIME part is not a report. */
+    static final int BOUNDARY_LINES_MAX = 1_000;
+
+    /** The number of characters used from the human-readable explanation. */
+    private static final int EXPLANATION_CHARS_MAX = 10_000;
+
+    /** An email with a longer content type is not a report. The parser takes quadratic time for a long boundary. */
+    static final int CONTENT_TYPE_CHARS_MAX = 2_000;
+
+    /** An email whose status has more blocks (one per recipient, and one for the server) is not a report. */
+    static final int STATUS_BLOCKS_MAX = 100;
+
+    /** The maximum MIME nesting depth. Gateways that add a warning to external emails wrap the report in a part. */
+    private static final int DEPTH_MAX = 4;
+
+    /** Google's explanation begins with its verdict, while its status only quotes the recipient's server. */
+    private static final String GOOGLE_VERDICT = "** Address not found **";
+
+    private static final Session SESSION = Session.getInstance(new Properties());
+
+    /** Parses a delivery report. Returns empty for other emails, such as replies, auto-replies and malformed emails. */
+    static Optional<DeliveryReport> parse(byte[] mail) {
+        try {
+            int length = Math.min(mail.length, MAIL_BYTES_MAX);
+            checkLimit(countBoundaryLines(mail, length), BOUNDARY_LINES_MAX);
+            var start = new ByteArrayInputStream(mail, 0, length);
+            List<Part> parts = parts(new MimeMessage(SESSION, start), 0);
+            String status = text(parts, "message/delivery-status", "message/global-delivery-status");
+            String returned =
+                    text(parts, "message/rfc822", "text/rfc822-headers", "message/global", "message/global-headers");
+            String token = field(returned.stripLeading(), BounceTokens.HEADER);
+            return status.isEmpty() || token.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new DeliveryReport(token, failures(status, text(parts, "text/plain"))));
+        } catch (MessagingException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    boolean isAddressUnknown() {
+        return !failures.isEmpty() && failures.stream().allMatch(UnknownAddress::isIndicatedBy);
+    }
+
+    /** Counts the lines that start with two hyphens, because the parser builds all parts before it can count them. */
+    private static long countBoundaryLines(byte[] mail, int length) {
+        return IntStream.range(0, length - 2)
+                .filter(at -> (mail[at] == '\n' || mail[at] == '\r') && mail[at + 1] == '-' && mail[at + 2] == '-')
+                .count();
+    }
+
+    private static List<Part> parts(Part whole, int depth) throws MessagingException {
+        checkLimit(whole.getContentType().length(), CONTENT_TYPE_CHARS_MAX);
+        if (depth == DEPTH_MAX || !whole.isMimeType("multipart/*")) {
+            return List.of(whole);
+        }
+        if (new ContentType(whole.getContentType()).getParameter("boundary") == null) {
+            return List.of(whole); // the parser would take a line of any length as the boundary
+        }
+        var inner = new MimeMultipart(whole.getDataHandler().getDataSource());
+        List<Part> parts = new ArrayList<>();
+        for (int i = 0; i < inner.getCount(); i++) {
+            parts.addAll(parts(inner.getBodyPart(i), depth + 1));
+        }
+        return parts;
+    }
+
+    private static void checkLimit(long amount, int max) throws MessagingException {
+        if (amount > max) {
+            throw new MessagingException(amount + " exceeds the limit of " + max);
+        }
+    }
+
+    /** Returns the content of the first part that has one of the MIME types, or an empty string. */
+    private static String text(List<Part> parts, String... types) throws MessagingException, IOException {
+        for (Part part : parts) {
+            for (String type : types) {
+                if (part.isMimeType(type)) {
+                    return new String(part.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                }
+            }
+        }
+        return "";
+    }
+
+    /**
+     * Lists the failures. Falls back on the human-readable explanation, where Exim puts the errors it detects itself.
+     */
+    private static List<String> failures(String status, String explanation) throws MessagingException {
+        String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));
+        String verdict = fallback.stripLeading().startsWith(GOOGLE_VERDICT) ? " " + GOOGLE_VERDICT : "";
+        List<String> failures = new ArrayList<>();
+        String[] blocks = status.split("\r?\n\\s*\n");
+        checkLimit(blocks.length, STATUS_BLOCKS_MAX);
+        for (String recipient : blocks) {
+            if (field(recipient, "Action").toLowerCase(Locale.ROOT).startsWith("failed")) {
+                String diagnostic = field(recipient, "Diagnostic-Code");
+                failures.add(SingleLine.of(
+                        field(recipient, "Status") + " " + (diagnostic.isEmpty() ? fallback : diagnostic + verdict)));
+            }
+        }
+        return failures;
+    }
+
+    private static String field(String fields, String name) throws MessagingException {
+        var headers = new InternetHeaders(new ByteArrayInputStream(fields.getBytes(StandardCharsets.UTF_8)));
+        return Objects.requireNonNullElse(headers.getHeader(name, null), "").strip();
+    }
+}

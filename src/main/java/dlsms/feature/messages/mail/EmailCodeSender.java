@@ -1,0 +1,30 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.core.model.User;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends the emails that protect an account. They bypass the queue, so that no code is stored. */
+public interface EmailCodeSender {
+
+    /**
+     * Sends a confirmation code. Fails if the mail server refuses the address or cannot accept the email now.
+     *
+     * @param recipient the user in whose language the email is written
+     */
+    CompletableFuture<Result<Inputs.Success>> send(User recipient, String email, String code);
+
+    /**
+     * Emails the account's own address in the background. A failure is only logged.
+     *
+     * @param text the key of the text in the language files
+     */
+    void sendToOwner(User owner, String text, Map<String, String> values);
+
+    /** Returns whether the mail server is known to accept no emails at the moment. */
+    default boolean isDown() {
+        return false;
+    }
+}

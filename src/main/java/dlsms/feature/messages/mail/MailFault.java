@@ -1,0 +1,237 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.feature.messages.delivery.DeliveryResult;
+import dlsms.feature.messages.delivery.DeliveryResult.PermanentFailure;
+import dlsms.feature.messages.delivery.DeliveryResult.TemporaryFailure;
+import dlsms.feature.messages.text.SingleLine;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.MessagingException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
+
+/**
+ * Classifies a failed attempt to send an email, and describes how an operator can fix it.
+ *
+ * @param scope the extent of the fault, which determines whether other emails would fail too
+ */
+record MailFault(DeliveryResult delivery, Scope scope) {
+
+    enum Scope {
+        /** Only this email is affected. */
+        MAIL,
+        /**
+         * The server refuses the sender's settings. If it accepted other emails with them, only this email is affected.
+         */
+        SETTINGS,
+        /** Either this email or the server is at fault. Only other emails can show which. */
+        UNCLEAR,
+        SERVER
+    }
+
+    /** Servers with greylisting accept an email that is retried after one to five minutes. */
+    private static final Duration GREYLIST_RETRY_DELAY = Duration.ofMinutes(1);
+
+    private static final Duration SHORT_RETRY_DELAY = Duration.ofSeconds(30);
+
+    /** The delay after a refused password. It is long because servers lock accounts after many failures. */
+    static final Duration PASSWORD_RETRY_DELAY = Duration.ofMinutes(10);
+
+    private static final Duration QUOTA_RETRY_DELAY = Duration.ofMinutes(10);
+
+    private static final String RECIPIENT = "this address";
+    private static final int TEMPORARY = 4;
+    private static final int PERMANENT = 5;
+    private static final int SERVICE_UNAVAILABLE = 421;
+    private static final int AUTHENTICATION_REQUIRED = 530;
+
+    /** Matches rejections of a recipient or an email that are really caused by the sender or this host. */
+    private static final Pattern SENDER_REFUSED =
+            Pattern.compile("(?i)relay(ing)?( access)? (denied|not|prohibited)|to relay|authenticat|not logged in"
+                    + "|\\bsender\\b|send ?as|client host|\\bhelo\\b|5\\.7\\.1 .*address rejected: access denied");
+
+    private static final Pattern BAD_GREETING = Pattern.compile("(?i)\\b(helo|ehlo)\\b");
+
+    /** Matches the responses of Google and Microsoft when the sender has used up its daily quota. */
+    private static final Pattern OVER_QUOTA =
+            Pattern.compile("^5\\d\\d[ -]5\\.(4\\.5|1\\.90) |SubmissionQuotaExceeded");
+
+    /** Matches the status codes (RFC 3463) of a recipient whose address is invalid or whose mailbox is full. */
+    private static final Pattern BAD_RECIPIENT = Pattern.compile("^5\\d\\d[ -]5\\.(1\\.[1-6]|2\\.[23]) ");
+
+    /** Matches the status codes of an email that is too large or malformed. */
+    private static final Pattern BAD_MAIL = Pattern.compile("^5\\d\\d[ -]5\\.(2\\.3|3\\.4|6\\.\\d+) ");
+
+    /** Matches email addresses. They are removed from a response before matching, as they may contain any word. */
+    static final Pattern ADDRESS = Pattern.compile("[^\\s<>]+@[^\\s<>]+");
+
+    static MailFault of(MessagingException failure, MailSettings settings) {
+        List<Throwable> causes = Stream.<Throwable>iterate(failure, each -> each != null, Throwable::getCause)
+                .limit(20)
+                .toList();
+        Optional<String> overQuota = causes.stream()
+                .map(MailFault::responseText)
+                .filter(OVER_QUOTA.asPredicate())
+                .findFirst();
+        if (overQuota.isPresent()) {
+            return ofServer(
+                    settings.server() + " accepts no more mail from this sender today: " + overQuota.get(),
+                    QUOTA_RETRY_DELAY);
+        }
+        if (failure instanceof MailConnections.BrokenConnection) {
+            return ofBrokenConnection(rootCauseText(causes), settings);
+        }
+        return findCause(causes, SMTPAddressFailedException.class)
+                .map(each -> ofResponse(each.getReturnCode(), responseText(each), RECIPIENT, settings))
+                .or(() -> findCause(causes, SMTPSenderFailedException.class)
+                        .map(each -> ofSender(responseText(each), settings)))
+                .or(() -> findCause(causes, SMTPSendFailedException.class)
+                        .map(each -> ofResponse(each.getReturnCode(), responseText(each), "this mail", settings)))
+                .or(() -> findCause(causes, AuthenticationFailedException.class)
+                        .map(each -> ofSignIn(responseText(each), settings)))
+                .orElseGet(() -> ofServer(describeConnectionFailure(causes, settings), SHORT_RETRY_DELAY));
+    }
+
+    /**
+     * Classifies a response. An email is dropped only if the response clearly blames its recipient or its content,
+     * because servers also use permanent codes for faults that pass.
+     *
+     * @param subject names what the server responded to: "this address" or "this mail"
+     */
+    private static MailFault ofResponse(int code, String response, String subject, MailSettings settings) {
+        if (code == SERVICE_UNAVAILABLE) {
+            return new MailFault(
+                    new TemporaryFailure(
+                            settings.server() + " accepts no mail at the moment: " + response, SHORT_RETRY_DELAY),
+                    Scope.UNCLEAR);
+        }
+        if (code / 100 != TEMPORARY && code / 100 != PERMANENT) {
+            return ofBrokenConnection(response, settings);
+        }
+        String problem =
+                "The mail server " + (code / 100 == TEMPORARY ? "postpones " : "refuses ") + subject + ": " + response;
+        if (code / 100 == PERMANENT && subject.equals(RECIPIENT) && UnknownAddress.isIndicatedBy(response)) {
+            return ofMail(new PermanentFailure(problem, true));
+        }
+        if (code == AUTHENTICATION_REQUIRED
+                || SENDER_REFUSED
+                        .matcher(ADDRESS.matcher(response).replaceAll(""))
+                        .find()) {
+            return ofSender(response, settings);
+        }
+        boolean isPermanent = (subject.equals(RECIPIENT) ? BAD_RECIPIENT : BAD_MAIL)
+                .matcher(response)
+                .find();
+        return ofMail(
+                isPermanent ? new PermanentFailure(problem) : new TemporaryFailure(problem, GREYLIST_RETRY_DELAY));
+    }
+
+    /** Affects only this email. If the server is down, the next attempt to connect begins an outage. */
+    private static MailFault ofBrokenConnection(String cause, MailSettings settings) {
+        return ofMail(new TemporaryFailure(
+                settings.server() + " closed the connection or gave no valid answer: " + cause, SHORT_RETRY_DELAY));
+    }
+
+    private static MailFault ofMail(DeliveryResult delivery) {
+        return new MailFault(delivery, Scope.MAIL);
+    }
+
+    private static MailFault ofSender(String response, MailSettings settings) {
+        if (BAD_GREETING.matcher(response).find()) {
+            String problem = settings.server() + " refuses this node's name: " + response + ". Set it with --mail-ehlo";
+            return new MailFault(new TemporaryFailure(problem, SHORT_RETRY_DELAY), Scope.SETTINGS);
+        }
+        String problem = settings.server() + " refuses the sender " + settings.from() + ": " + response + ". ";
+        String advice = settings.server()
+                .user()
+                .map(user -> "Name one with --mail-from that " + user + " may use")
+                .orElse("Name a user in --mail-server and a password with --mail-password-file, or let the server"
+                        + " accept this machine's address");
+        return new MailFault(new TemporaryFailure(problem + advice, SHORT_RETRY_DELAY), Scope.SETTINGS);
+    }
+
+    private static MailFault ofSignIn(String response, MailSettings settings) {
+        if (response.startsWith(Integer.toString(TEMPORARY))) {
+            return ofServer(settings.server() + " can't check passwords at the moment: " + response, SHORT_RETRY_DELAY);
+        }
+        String user = settings.server().user().orElse("");
+        return ofServer(
+                settings.server() + " refuses the name or password of " + user + ": " + response
+                        + ". Check --mail-server and --mail-password-file",
+                PASSWORD_RETRY_DELAY);
+    }
+
+    private static String describeConnectionFailure(List<Throwable> causes, MailSettings settings) {
+        String server = settings.server().toString();
+        String text = causes.stream().map(Throwable::toString).reduce("", (all, each) -> all + each + "\n");
+        if (text.contains("STARTTLS is required")) {
+            return server
+                    + " offers no STARTTLS. Use a port that does, usually 587, or smtps:// if the port expects TLS"
+                    + " from the start. For a server on the same machine, ?tls=off allows plain text";
+        }
+        if (findCause(causes, CertificateExpiredException.class).isPresent()) {
+            return "The certificate of " + server + " has expired";
+        }
+        if (text.contains("PKIX") || text.contains("unable to find valid certification path")) {
+            return "The certificate of " + server + " is of an authority that isn't known here. Name the authority's"
+                    + " certificate with --mail-ca";
+        }
+        if (findCause(causes, CertificateException.class).isPresent() || text.contains("Can't verify identity")) {
+            return "The certificate of " + server + " is for another name. Write the name in the certificate into"
+                    + " --mail-server";
+        }
+        if (findCause(causes, SSLException.class).isPresent()) {
+            return "No encrypted connection with " + server + ": " + rootCauseText(causes)
+                    + ". smtps:// is for ports that expect"
+                    + " TLS from the start, usually 465, and smtp:// for the others";
+        }
+        return describeNetworkFailure(causes, server);
+    }
+
+    private static String describeNetworkFailure(List<Throwable> causes, String server) {
+        if (findCause(causes, UnknownHostException.class).isPresent()) {
+            return "There is no host with the name in " + server;
+        }
+        if (findCause(causes, ConnectException.class).isPresent()) {
+            return "Nothing listens at " + server;
+        }
+        if (findCause(causes, SocketTimeoutException.class).isPresent()) {
+            return describeTimeout(server);
+        }
+        return "No connection with " + server + ": " + rootCauseText(causes);
+    }
+
+    static String describeTimeout(String server) {
+        return server + " doesn't answer. Is there a firewall in between, or does the port expect TLS from the start"
+                + " (smtps://)?";
+    }
+
+    private static <T> Optional<T> findCause(List<Throwable> causes, Class<T> type) {
+        return causes.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /** Returns the server's response as one line, without a final full stop. */
+    static String responseText(Throwable answer) {
+        return SingleLine.of(String.valueOf(answer.getMessage())).replaceFirst("\\.$", "");
+    }
+
+    private static String rootCauseText(List<Throwable> causes) {
+        Throwable cause = causes.getLast();
+        return SingleLine.of(String.valueOf(cause.getMessage() == null ? cause : cause.getMessage()));
+    }
+
+    private static MailFault ofServer(String problem, Duration retryDelay) {
+        return new MailFault(new TemporaryFailure(problem, retryDelay), Scope.SERVER);
+    }
+}

@@ -1,0 +1,91 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageText;
+import dlsms.integration.language.Html;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Renders the HTML of an email: one column and one button. It uses only tables and inline styles, as Outlook requires.
+ * Clients that support a dark mode use it if the reader prefers.
+ */
+final class MailHtml {
+
+    private static final String TEMPLATE = readTemplate();
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
+    private static final String PARAGRAPH =
+            "<p class=\"%s\" style=\"margin:0 0 8px;font-size:16px;line-height:1.45;color:%s\">%s</p>\n";
+    private static final String LINK = "<a class=\"link\" href=\"%s\" style=\"color:#1d4f91\">%s</a>";
+
+    /** The button's HTML. Outlook ignores padding on links, so the table cell has the colour and the link fills it. */
+    private static final String BUTTON = "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\""
+            + " style=\"margin:20px 0 16px\"><tr><td class=\"button\" bgcolor=\"#1d4f91\" align=\"center\""
+            + " style=\"border-radius:12px\"><a href=\"%s\" style=\"display:inline-block;padding:14px 28px;"
+            + "font-size:17px;font-weight:600;color:#ffffff;text-decoration:none\">%s</a></td></tr></table>\n";
+
+    private MailHtml() {}
+
+    /** @param footer the library's name, and a link to the page with the message settings */
+    static String render(MessageText text, List<MessageContent.Link> links, List<MessageContent.Link> footer) {
+        Map<String, String> values = Map.of(
+                "language",
+                text.language().tag(),
+                "direction",
+                text.language().direction(),
+                "start",
+                text.language().isRightToLeft() ? "right" : "left",
+                "own",
+                customParagraph(text),
+                "subject",
+                Html.escape(text.subject()),
+                "paragraphs",
+                paragraphs(text),
+                "button",
+                links.stream().limit(1).map(each -> link(BUTTON, each)).collect(Collectors.joining()),
+                "links",
+                links.stream()
+                        .skip(1)
+                        .map(each -> PARAGRAPH.formatted("ink", "#17202e", link(LINK, each)))
+                        .collect(Collectors.joining()),
+                "footer",
+                footer.stream()
+                        .map(each -> each.url().toString().isEmpty() ? Html.escape(each.label()) : link(LINK, each))
+                        .collect(Collectors.joining(" · ")));
+        return PLACEHOLDER.matcher(TEMPLATE).replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1))));
+    }
+
+    private static String paragraphs(MessageText text) {
+        return Stream.concat(
+                        Stream.of(text.advice())
+                                .filter(each -> !each.isEmpty())
+                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", Html.escape(each))),
+                        text.details().stream().map(each -> PARAGRAPH.formatted("soft", "#566072", Html.escape(each))))
+                .collect(Collectors.joining());
+    }
+
+    private static String customParagraph(MessageText text) {
+        String lines = text.customParagraph().stream().map(Html::escape).collect(Collectors.joining("<br>"));
+        return lines.isEmpty() ? "" : PARAGRAPH.formatted("soft", "#566072", lines);
+    }
+
+    private static String link(String template, MessageContent.Link link) {
+        return template.formatted(Html.escape(link.url().toString()), Html.escape(link.label()));
+    }
+
+    private static String readTemplate() {
+        try (InputStream file = MailHtml.class.getResourceAsStream("mail.html")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("mail.html can't be read", e);
+        }
+    }
+}

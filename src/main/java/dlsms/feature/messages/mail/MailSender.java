@@ -1,0 +1,295 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.core.model.value.MessagePriority;
+import dlsms.feature.messages.delivery.DeliveryResult;
+import dlsms.feature.messages.delivery.DeliveryResult.PermanentFailure;
+import dlsms.feature.messages.delivery.DeliveryResult.Sent;
+import dlsms.feature.messages.delivery.DeliveryResult.TemporaryFailure;
+import dlsms.feature.messages.delivery.MessageSender;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageFormatter;
+import dlsms.feature.messages.text.MessageText;
+import dlsms.feature.messages.text.SingleLine;
+import dlsms.integration.language.Translations;
+import dlsms.threads.Threads;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.MimeMessage;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends emails through the university's mail server. */
+public final class MailSender implements MessageSender, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
+
+    /** The maximum number of concurrent connections. Google allows ten, and Postfix fifty by default. */
+    private static final int CONNECTIONS_MAX = 8;
+
+    /** How long to wait for the server's response. Must be below the 30-second limit of {@link MessageSender#send}. */
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(25);
+
+    /** How long {@link #check} waits. A call usually has a deadline of ten seconds. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(8);
+
+    private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(30);
+
+    /** How long {@link #check} reports a refused sender, unless an email is accepted first. */
+    private static final Duration REFUSAL_REPORT_DURATION = Duration.ofMinutes(10);
+
+    /** The maximum number of timed-out attempts whose results are kept for the next retry. */
+    private static final int TIMED_OUT_ATTEMPTS_MAX = 100;
+
+    private final MailSettings settings;
+    private final MailConnections connections;
+    private final MailWriter writer;
+    private final Optional<BounceTokens> tokens;
+    private final HourlyLimit limit;
+    private final MailCircuitBreaker outage;
+    // Only reported: it holds back no emails.
+    private final MailCircuitBreaker refusedSender;
+    private final Duration sendTimeout;
+    private final Semaphore permits = new Semaphore(CONNECTIONS_MAX);
+    private final AtomicInteger shortMailCount = new AtomicInteger();
+    private volatile boolean hasSentMail;
+    // The attempts that timed out, by message id. Guarded by itself.
+    private final SequencedMap<String, Attempt> timedOut = new LinkedHashMap<>();
+    // Guarded by this.
+    private CompletableFuture<Optional<String>> lastCheck = CompletableFuture.completedFuture(Optional.empty());
+
+    public MailSender(MailSettings settings) {
+        this(settings, Optional.empty(), System::nanoTime, SEND_TIMEOUT);
+    }
+
+    /** Creates a sender that adds a token to each email, so that bounces can be recognized. */
+    public MailSender(MailSettings settings, BounceTokens tokens) {
+        this(settings, Optional.of(tokens), System::nanoTime, SEND_TIMEOUT);
+    }
+
+    MailSender(MailSettings settings, Optional<BounceTokens> tokens, LongSupplier nanoClock, Duration sendTimeout) {
+        this.tokens = tokens;
+        this.settings = settings;
+        this.connections = new MailConnections(settings);
+        this.writer = new MailWriter(connections.session(), settings);
+        this.limit = new HourlyLimit(settings.mailsPerHour(), nanoClock);
+        this.outage = new MailCircuitBreaker(nanoClock);
+        this.refusedSender = new MailCircuitBreaker(nanoClock);
+        this.sendTimeout = sendTimeout;
+    }
+
+    @Override
+    public int concurrentSendsMax() {
+        return CONNECTIONS_MAX;
+    }
+
+    @Override
+    public boolean isDown() {
+        return outage.currentFailure().isPresent();
+    }
+
+    @Override
+    public DeliveryResult send(MessageContent letter, String target) {
+        Attempt running;
+        synchronized (timedOut) {
+            running = timedOut.remove(letter.id());
+        }
+        if (running != null) {
+            return await(letter.id(), running);
+        }
+        return outage.currentFailure()
+                .<DeliveryResult>map(each -> each)
+                .orElseGet(() -> sendWithinLimit(letter, target));
+    }
+
+    /**
+     * Returns why no emails can be sent. Unless an outage is known, it signs in to the server, because a follower may
+     * not have sent anything for days. Concurrent callers share one connection.
+     */
+    public synchronized CompletableFuture<Optional<String>> check() {
+        if (lastCheck.isDone()) {
+            lastCheck = CompletableFuture.supplyAsync(
+                            () -> outage.currentFailure()
+                                    .or(refusedSender::currentFailure)
+                                    .or(this::signIn)
+                                    .map(TemporaryFailure::problem),
+                            Threads.perTask("mail-check"))
+                    .completeOnTimeout(
+                            Optional.of(timeoutFailure().problem()), CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        return lastCheck;
+    }
+
+    private Optional<TemporaryFailure> signIn() {
+        try {
+            connections.check();
+            return Optional.empty();
+        } catch (MessagingException e) {
+            return Optional.of(
+                    beginOutage((TemporaryFailure) MailFault.of(e, settings).delivery()));
+        }
+    }
+
+    /** Sends a test email. */
+    public DeliveryResult sendTest(String target) {
+        return sendShortMail(new MessageFormatter(Translations.bundled().choose(), false), "test", Map.of(), target);
+    }
+
+    /**
+     * Sends a short email that a person is waiting for, ignoring the hourly limit.
+     *
+     * @param text the key of the text in the language files
+     */
+    DeliveryResult sendShortMail(MessageFormatter words, String text, Map<String, String> values, String target) {
+        return sendNow(text, MessageText.of(words, text, values), target);
+    }
+
+    /** Sends an English email to an operator, ignoring the hourly limit. */
+    public DeliveryResult sendToOperator(String subject, List<String> lines, String target) {
+        return sendNow("operator", new MessageText(Translations.bundled().choose(), subject, "", lines), target);
+    }
+
+    private DeliveryResult sendNow(String kind, MessageText text, String target) {
+        String id = kind + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
+        // Don't send during an outage: retrying a wrong password would lock the account at the mail server.
+        return outage.currentFailure()
+                .<DeliveryResult>map(each -> each)
+                .orElseGet(() -> start(id, target, () -> writer.writeShortMail(id, target, text)));
+    }
+
+    /** Counts a short email that strangers can cause against the hourly limit, and returns whether it may be sent. */
+    boolean tryAcquirePermit() {
+        return limit.tryAcquire(MessagePriority.USUAL).isZero();
+    }
+
+    private DeliveryResult sendWithinLimit(MessageContent letter, String target) {
+        Duration wait = limit.tryAcquire(letter.notice().priority());
+        return wait.isZero()
+                ? start(letter.id(), target, () -> write(letter, target))
+                : new TemporaryFailure(
+                        "This node has sent " + settings.mailsPerHour()
+                                + " mails in an hour, as many as --mail-per-hour" + " allows",
+                        wait);
+    }
+
+    private MimeMessage write(MessageContent letter, String target) throws MessagingException {
+        MimeMessage mail = writer.write(letter, target);
+        if (tokens.isPresent()) {
+            mail.setHeader(
+                    BounceTokens.HEADER, tokens.get().create(letter.recipient().id(), target));
+        }
+        return mail;
+    }
+
+    private interface Draft {
+        MimeMessage write() throws MessagingException;
+    }
+
+    private record Attempt(String target, AtomicBoolean hasConnected, FutureTask<DeliveryResult> task) {}
+
+    private DeliveryResult start(String id, String target, Draft draft) {
+        var hasConnected = new AtomicBoolean();
+        var task = new FutureTask<>(() -> attempt(draft, target, () -> hasConnected.set(true)));
+        Threads.named("sender").start(task);
+        return await(id, new Attempt(target, hasConnected, task));
+    }
+
+    /**
+     * Waits for an attempt. After a timeout the attempt keeps running, and the next retry takes its result. Otherwise a
+     * slow server would deliver a duplicate for each retry.
+     */
+    private DeliveryResult await(String id, Attempt attempt) {
+        try {
+            return attempt.task().get(sendTimeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            synchronized (timedOut) {
+                timedOut.put(id, attempt);
+                if (timedOut.size() > TIMED_OUT_ATTEMPTS_MAX) {
+                    timedOut.pollFirstEntry();
+                }
+            }
+            return attempt.hasConnected().get()
+                    ? beginOutageIfWidespread(timeoutFailure(), attempt.target())
+                    : beginOutage(timeoutFailure());
+        } catch (InterruptedException e) {
+            attempt.task().cancel(true);
+            Thread.currentThread().interrupt();
+            return new TemporaryFailure("This node is stopping", BUSY_RETRY_DELAY);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a mail could not be written", e.getCause());
+        }
+    }
+
+    private DeliveryResult attempt(Draft draft, String target, Runnable onConnected) throws InterruptedException {
+        if (!permits.tryAcquire(sendTimeout.toMillis() / 2, TimeUnit.MILLISECONDS)) {
+            return new TemporaryFailure("All connections with " + settings.server() + " are in use", BUSY_RETRY_DELAY);
+        }
+        try {
+            connections.send(draft.write(), onConnected);
+            hasSentMail = true;
+            refusedSender.recordSuccess();
+            if (outage.recordSuccess()) {
+                LOG.info("event=mail-works server={}", settings.server());
+            }
+            return new Sent();
+        } catch (AddressException e) {
+            return new PermanentFailure(
+                    "This is no mail address: " + SingleLine.of(String.valueOf(e.getMessage())), true);
+        } catch (MessagingException e) {
+            MailFault fault = MailFault.of(e, settings);
+            return switch (fault.scope()) {
+                case MAIL -> fault.delivery();
+                case SETTINGS -> onSenderRefused((TemporaryFailure) fault.delivery(), target);
+                case UNCLEAR -> beginOutageIfWidespread((TemporaryFailure) fault.delivery(), target);
+                case SERVER -> beginOutage((TemporaryFailure) fault.delivery());
+            };
+        } finally {
+            permits.release();
+        }
+    }
+
+    private TemporaryFailure onSenderRefused(TemporaryFailure fault, String target) {
+        refusedSender.recordFailure(new TemporaryFailure(fault.problem(), REFUSAL_REPORT_DURATION));
+        return hasSentMail ? fault : beginOutageIfWidespread(fault, target);
+    }
+
+    private TemporaryFailure timeoutFailure() {
+        return new TemporaryFailure(MailFault.describeTimeout(settings.server().toString()), BUSY_RETRY_DELAY);
+    }
+
+    private TemporaryFailure beginOutageIfWidespread(TemporaryFailure fault, String target) {
+        return outage.recordAmbiguousFailure(target) ? beginOutage(fault) : fault;
+    }
+
+    private TemporaryFailure beginOutage(TemporaryFailure fault) {
+        TemporaryFailure failure;
+        synchronized (outage) {
+            Optional<TemporaryFailure> known = outage.currentFailure();
+            if (known.isPresent()) {
+                return known.get(); // a concurrent failure already began the outage
+            }
+            failure = outage.recordFailure(fault);
+        }
+        LOG.warn("event=mail-failed problem=\"{}\" again_in={}", failure.problem(), failure.retryDelay());
+        return failure;
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}

@@ -1,0 +1,163 @@
+package dlsms.feature.messages.mail;
+
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageText;
+import dlsms.feature.messages.text.SingleLine;
+import jakarta.activation.DataHandler;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.util.ByteArrayDataSource;
+import java.io.UnsupportedEncodingException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Composes emails with a plain text part, an HTML part and, for reservations, a calendar entry. */
+final class MailWriter {
+
+    private static final String UTF_8 = StandardCharsets.UTF_8.name();
+
+    private final Session session;
+    private final InternetAddress from;
+    private final Optional<InternetAddress> replyTo;
+
+    MailWriter(Session session, MailSettings settings) {
+        this.session = session;
+        this.from = MailSettings.parseAddress(settings.from());
+        this.replyTo = settings.replyTo().map(MailSettings::parseAddress);
+    }
+
+    /** @throws MessagingException if the target is not a valid email address */
+    MimeMessage write(MessageContent letter, String target) throws MessagingException {
+        MessageText text = MessageText.of(letter);
+        List<MessageContent.Link> footer = footer(letter);
+        MimeMessage mail = newMail(letter.id(), target, text);
+        mail.setFrom(sender(letter.library().name()));
+        if (hasSettingsLink(letter)) {
+            mail.setHeader("List-Unsubscribe", "<" + settingsUrl(letter.library()) + ">");
+        }
+        var parts = new MimeMultipart("alternative");
+        parts.addBodyPart(part(plainText(text, letter.links(), footer), "text/plain"));
+        parts.addBodyPart(part(MailHtml.render(text, letter.links(), footer), "text/html"));
+        Optional<CalendarUpdate> event = CalendarUpdate.of(letter);
+        if (event.isPresent()) {
+            parts.addBodyPart(calendar(event.get(), target));
+        }
+        mail.setContent(parts);
+        mail.saveChanges();
+        return mail;
+    }
+
+    /**
+     * Composes a short plain text email without links or a calendar entry.
+     *
+     * @param id a unique id for the Message-ID header
+     */
+    MimeMessage writeShortMail(String id, String target, MessageText text) throws MessagingException {
+        MimeMessage mail = newMail(id, target, text);
+        mail.setFrom(from);
+        mail.setText(plainText(text, List.of(), List.of()), UTF_8);
+        mail.saveChanges();
+        return mail;
+    }
+
+    private MimeMessage newMail(String id, String target, MessageText text) throws MessagingException {
+        String host = from.getAddress().substring(from.getAddress().lastIndexOf('@'));
+        var mail = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", "<" + id.replaceAll("[^A-Za-z0-9.-]", "-") + host + ">");
+            }
+        };
+        mail.setRecipient(Message.RecipientType.TO, AsciiAddress.of(target));
+        if (replyTo.isPresent()) {
+            mail.setReplyTo(new InternetAddress[] {replyTo.get()});
+        }
+        mail.setSubject(text.language().withDirectionMark(text.subject()), UTF_8);
+        mail.setHeader("Content-Language", text.language().tag());
+        mail.setSentDate(new Date());
+        // Suppress out-of-office replies (RFC 3834). Exchange honours only the second header, in which "All" would
+        // suppress bounces too.
+        mail.setHeader("Auto-Submitted", "auto-generated");
+        mail.setHeader("X-Auto-Response-Suppress", "DR, RN, NRN, OOF, AutoReply");
+        return mail;
+    }
+
+    /** Returns the sender's address, with the library's name as the display name if the settings have none. */
+    private InternetAddress sender(String library) {
+        if (from.getPersonal() != null || library.isBlank()) {
+            return from;
+        }
+        try {
+            return new InternetAddress(from.getAddress(), SingleLine.of(library), UTF_8);
+        } catch (UnsupportedEncodingException e) {
+            throw new IllegalStateException("UTF-8 is in every JDK", e);
+        }
+    }
+
+    private static List<MessageContent.Link> footer(MessageContent letter) {
+        MessageContent.Library library = letter.library();
+        Stream<MessageContent.Link> name = Stream.of(SingleLine.of(library.name()))
+                .filter(each -> !each.isEmpty())
+                .map(each -> new MessageContent.Link(each, URI.create("")));
+        Stream<MessageContent.Link> settingsLink = hasSettingsLink(letter)
+                ? Stream.of(new MessageContent.Link(
+                        MessageText.words(letter).format("choose", Map.of()).orElseThrow(), settingsUrl(library)))
+                : Stream.empty();
+        return Stream.concat(name, settingsLink).toList();
+    }
+
+    /** Returns whether the email links to the message settings. Emails about loans cannot be turned off. */
+    private static boolean hasSettingsLink(MessageContent letter) {
+        return !letter.library().siteUrl().isEmpty() && letter.loan().isEmpty();
+    }
+
+    /** Returns the URL of the page with the user's message settings. */
+    private static URI settingsUrl(MessageContent.Library library) {
+        return URI.create(library.siteUrl().replaceFirst("/+$", "") + "/#me");
+    }
+
+    private static String plainText(
+            MessageText text, List<MessageContent.Link> links, List<MessageContent.Link> footer) {
+        String body = Stream.concat(Stream.of(text.subject(), text.advice()), text.details().stream())
+                .map(text.language()::withDirectionMark)
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining("\n"));
+        String linkLines = links.stream()
+                .map(each -> "\n" + each.label() + ":\n" + each.url() + "\n")
+                .collect(Collectors.joining());
+        // A line "-- " starts a signature, which email clients show in grey.
+        String signature = footer.stream()
+                .map(each -> (each.label() + " " + each.url()).strip())
+                .collect(Collectors.joining("\n"));
+        String customParagraph = text.customParagraph().stream()
+                .map(text.language()::withDirectionMark)
+                .collect(Collectors.joining("\n"));
+        return body + "\n" + linkLines + (customParagraph.isEmpty() ? "" : "\n" + customParagraph + "\n")
+                + (signature.isEmpty() ? "" : "\n-- \n" + signature + "\n");
+    }
+
+    private static MimeBodyPart part(String text, String type) throws MessagingException {
+        var part = new MimeBodyPart();
+        part.setText(text, UTF_8, type.substring("text/".length()));
+        return part;
+    }
+
+    private MimeBodyPart calendar(CalendarUpdate event, String target) throws MessagingException {
+        String type = "text/calendar; charset=UTF-8; method=" + event.method();
+        var part = new MimeBodyPart();
+        part.setDataHandler(new DataHandler(new ByteArrayDataSource(event.file(from.getAddress(), target), type)));
+        part.setHeader("Content-Type", type);
+        return part;
+    }
+}

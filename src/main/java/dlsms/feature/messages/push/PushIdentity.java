@@ -1,0 +1,142 @@
+package dlsms.feature.messages.push;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonObject;
+import java.math.BigInteger;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.ECFieldFp;
+import java.security.spec.ECPoint;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Identifies this library to push services with VAPID (RFC 8292). Browsers accept only messages signed with the key
+ * that they subscribed with, so the key pair is derived from the cluster's secret and is the same on all nodes.
+ */
+final class PushIdentity {
+
+    /** The lifetime of a token. RFC 8292, section 2, allows at most 24 hours. */
+    private static final Duration TOKEN_LIFETIME = Duration.ofHours(12);
+
+    /** How long a token is reused. Apple asks senders not to renew it more than once an hour. */
+    private static final Duration TOKEN_REUSE_PERIOD = Duration.ofHours(6);
+
+    /** The limit on cached tokens. Browsers can name any subdomain of some push services. */
+    private static final int CACHED_TOKENS_MAX = 1_000;
+
+    /** The curve order's 256 bits plus 64, which makes all keys equally likely (FIPS 186-5, appendix A.2.1). */
+    private static final int KEY_BYTES = 40;
+
+    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+
+    private final PrivateKey key;
+    private final PublicKey publicKey;
+
+    // The tokens by origin and contact. Guarded by this.
+    private final SequencedMap<String, Token> tokens = new LinkedHashMap<>();
+
+    private record Token(String header, Instant createdAt) {}
+
+    private PushIdentity(PrivateKey key, PublicKey publicKey) {
+        this.key = key;
+        this.publicKey = publicKey;
+    }
+
+    static PushIdentity of(byte[] secret) {
+        try {
+            byte[] random = PushCipher.derive(secret, new byte[0], "web push key".getBytes(US_ASCII), KEY_BYTES);
+            BigInteger last = CurveKeys.CURVE.getOrder().subtract(BigInteger.ONE);
+            PrivateKey key =
+                    CurveKeys.privateKey(new BigInteger(1, random).mod(last).add(BigInteger.ONE));
+            return new PushIdentity(key, derivePublicKey(key));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK knows the algorithms", e);
+        }
+    }
+
+    /**
+     * Derives the public key from the private key, for which the JDK has no method. ECDH with the curve's generator
+     * yields the public key's x coordinate. The y coordinate is one of two square roots, and a test signature shows
+     * which.
+     */
+    private static PublicKey derivePublicKey(PrivateKey key) throws GeneralSecurityException {
+        var curve = CurveKeys.CURVE.getCurve();
+        BigInteger prime = ((ECFieldFp) curve.getField()).getP();
+        var x = new BigInteger(1, CurveKeys.sharedSecret(key, CurveKeys.publicKey(CurveKeys.CURVE.getGenerator())));
+        BigInteger square = x.pow(3).add(curve.getA().multiply(x)).add(curve.getB());
+        // Take the modular square root. This formula works because the prime is 3 modulo 4.
+        BigInteger y = square.modPow(prime.add(BigInteger.ONE).shiftRight(2), prime);
+        PublicKey candidate = CurveKeys.publicKey(new ECPoint(x, y));
+        byte[] text = new byte[1];
+        return verify(candidate, text, sign(key, text))
+                ? candidate
+                : CurveKeys.publicKey(new ECPoint(x, prime.subtract(y)));
+    }
+
+    private static byte[] sign(PrivateKey key, byte[] text) throws GeneralSecurityException {
+        var signature = signature();
+        signature.initSign(key);
+        signature.update(text);
+        return signature.sign();
+    }
+
+    static boolean verify(PublicKey key, byte[] text, byte[] signed) throws GeneralSecurityException {
+        var signature = signature();
+        signature.initVerify(key);
+        signature.update(text);
+        return signature.verify(signed);
+    }
+
+    /** Returns a signer for ES256 (RFC 7518, section 3.4). */
+    private static Signature signature() throws GeneralSecurityException {
+        return Signature.getInstance("SHA256withECDSAinP1363Format");
+    }
+
+    /** Returns the public key in base64url, the form that browsers expect. */
+    String publicKey() {
+        return BASE64.encodeToString(CurveKeys.encode(publicKey));
+    }
+
+    /**
+     * Returns the {@code Authorization} header for a push message.
+     *
+     * @param contact a URL at which the push service can reach the operator
+     */
+    synchronized String authorization(URI endpoint, Optional<URI> contact, Instant now)
+            throws GeneralSecurityException {
+        String audience = PushServices.origin(endpoint) + " " + contact;
+        Token token = tokens.get(audience);
+        if (token == null || Duration.between(token.createdAt(), now).abs().compareTo(TOKEN_REUSE_PERIOD) >= 0) {
+            token = new Token(newAuthorization(endpoint, contact, now), now);
+            tokens.putLast(audience, token);
+            if (tokens.size() > CACHED_TOKENS_MAX) {
+                tokens.pollFirstEntry();
+            }
+        }
+        return token.header();
+    }
+
+    private String newAuthorization(URI endpoint, Optional<URI> contact, Instant now) throws GeneralSecurityException {
+        var claims = new JsonObject();
+        claims.addProperty("aud", PushServices.origin(endpoint));
+        claims.addProperty("exp", now.plus(TOKEN_LIFETIME).getEpochSecond());
+        contact.ifPresent(address -> claims.addProperty("sub", address.toString()));
+        String token = base64Url("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64Url(claims.toString());
+        String signed = BASE64.encodeToString(sign(key, token.getBytes(US_ASCII)));
+        return "vapid t=" + token + "." + signed + ", k=" + publicKey();
+    }
+
+    private static String base64Url(String json) {
+        return BASE64.encodeToString(json.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,45 @@
+package dlsms.feature.messages.text;
+
+import dlsms.core.model.Allocation;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.LibraryState;
+import dlsms.feature.loans.ApplicationView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The additional data needed to render a loan or application notice.
+ *
+ * @param scope the branch, whose time zone applies
+ * @param branch the branch's name in the reader's language
+ */
+public record LoanMessageData(
+        Scope scope,
+        String branch,
+        Optional<LoanPlace> place,
+        Optional<Allocation> allocation,
+        List<LoanPlace> preferences,
+        Optional<ApplicationView.Rank> rank) {
+
+    /** Reads the data from the state. Must be called on the main loop. */
+    public static LoanMessageData of(LibraryState state, LoanUpdate news, String language, Instant time) {
+        Optional<LoanPlace> place = state.loans().place(news.place());
+        Optional<Allocation> allocation = state.loans().allocation(news.allocation());
+        Optional<ApplicationView> view = news.application().map(own -> ApplicationView.of(state, own, time));
+        var scope = new Scope(
+                place.map(LoanPlace::branch)
+                        .or(() -> allocation.map(known -> known.terms().branch()))
+                        .orElse(""),
+                "");
+        return new LoanMessageData(
+                scope,
+                state.places().detailsOf(scope).displayName(language),
+                place,
+                allocation,
+                view.map(ApplicationView::preferences).orElse(List.of()),
+                view.map(ApplicationView::rank).filter(known -> known.rank() > 0));
+    }
+}

@@ -1,0 +1,187 @@
+package dlsms.feature.messages.text;
+
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.lot.Ticket;
+import dlsms.core.model.Allocation;
+import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Application;
+import dlsms.core.model.Loan;
+import dlsms.core.model.LoanKey;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.RuleTerms;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the text of a message about a loan or an application. A line is left out if one of its values is missing. */
+final class LoanText {
+
+    private final MessageContent letter;
+    private final LoanUpdate news;
+    private final LoanMessageData data;
+    private final MessageFormatter words;
+    private final Map<String, String> values = new HashMap<>();
+
+    private LoanText(MessageContent letter) {
+        this.letter = letter;
+        this.news = letter.notice().loan().orElseThrow();
+        this.data = letter.loan().orElseThrow();
+        this.words = MessageText.words(letter);
+    }
+
+    static MessageText of(MessageContent letter) {
+        return new LoanText(letter).write();
+    }
+
+    private MessageText write() {
+        put("reason", letter.notice().reason());
+        put("branch", data.branch());
+        letter.notice().until().ifPresent(until -> put("until", deadline(until)));
+        data.place().ifPresent(place -> {
+            put("place", name(place));
+            put("area", place.area());
+        });
+        data.allocation().ifPresent(this::add);
+        news.application().map(Application::ticket).ifPresent(this::add);
+        news.loan().ifPresent(this::add);
+        MessageText text = MessageText.of(words, news.step().name(), values);
+        List<String> details = Stream.concat(lines().stream().map(line -> "loan." + line), Stream.of("reason"))
+                .flatMap(line -> words.format(line, values).stream())
+                .toList();
+        return new MessageText(text.language(), text.subject(), text.advice(), details);
+    }
+
+    private List<String> lines() {
+        return switch (news.step()) {
+            case APPLIED, WISHES_CHANGED -> List.of("ticket", "wishes", "apply-until");
+            case APPLICATION_WITHDRAWN, ALLOCATION_CANCELLED, TICKET_REMOVED, LINE_LEFT -> List.of("ticket");
+            case APPLICATION_LISTED -> List.of("ticket", "wishes", "hash", "decides", "substitute");
+            case APPLICATION_WAITS -> List.of("ticket", "rank", "ahead", "number", "substituted", "hash");
+            case PLACE_OFFERED -> List.of("title", "where", "days", "ticket", "rank", "number", "substituted", "hash");
+            case PLACE_REPLACED -> List.of("bring", "title", "where", "days", "rank");
+            case PLACE_ACCEPTED, PLACE_IMPROVED -> List.of("title", "where", "days", "moves");
+            case PLACE_LOST, OFFER_LAPSED -> List.of("bring", "title", "where");
+            case LOAN_MADE, LOAN_EXTENDED -> List.of("where", "days", "extension");
+            case LOAN_ENDS_SOON -> List.of("extension", "bring-then", "where");
+            case LOAN_GIVEN_BACK, LOAN_ENDED -> List.of("bring", "returned", "where");
+            case KEY_GIVEN, CODE_GIVEN -> List.of("key", "where", "days");
+            case KEY_RETURNED, KEY_LOST, KEY_OVERDUE -> List.of("key", "where");
+        };
+    }
+
+    private void add(Allocation allocation) {
+        AllocationTerms terms = allocation.terms();
+        put("title", terms.title());
+        put("closes", deadline(terms.applyUntil()));
+        put("days", days(terms.days()));
+        boolean isLate = allocation.isFrozenAfter(terms.number());
+        values.put("source", source(isLate ? terms.substitute() : terms.number()));
+        if (!isLate) {
+            values.put("substitute", source(terms.substitute()));
+        }
+        allocation.draw().freeze().ifPresent(freeze -> {
+            put("hash", freeze.sha256());
+            put("count", String.valueOf(freeze.tickets()));
+        });
+        allocation
+                .draw()
+                .drawn()
+                .ifPresent(drawn ->
+                        put(terms.usesFallbackNumber(drawn.time()) ? "substituted" : "number", drawn.number()));
+        data.rank().ifPresent(rank -> {
+            put("rank", String.valueOf(rank.rank()));
+            put("ahead", String.valueOf(rank.waitingAhead()));
+        });
+        if (news.step() == LoanUpdate.Step.ALLOCATION_CANCELLED) {
+            allocation.cancelled().ifPresent(cancelled -> put("reason", cancelled.reason()));
+        }
+    }
+
+    private String source(PublicNumber number) {
+        return format(
+                "loan.source",
+                Map.of(
+                        "name",
+                        SingleLine.of(number.name()),
+                        "time",
+                        moment(number.time()),
+                        "url",
+                        SingleLine.of(number.url())));
+    }
+
+    private void add(Ticket ticket) {
+        put("ticket", ticket.code());
+        put("weight", String.valueOf(ticket.weight()));
+        // Bypass put(), whose length limit would truncate a list of twenty preferences.
+        values.put(
+                "wishes",
+                Stream.concat(
+                                data.preferences().stream().map(preference -> SingleLine.of(preference.displayName())),
+                                ticket.anyOther() ? Stream.of(format("loan.any", Map.of())) : Stream.empty())
+                        .collect(Collectors.joining("; ")));
+        Application.Award award = news.application().orElseThrow().award();
+        enableIf(
+                "moves",
+                !award.kept()
+                        && ticket.wishes().indexOf(award.place()) != 0
+                        && !ticket.wishes().isEmpty());
+    }
+
+    private void add(Loan loan) {
+        Loan.Term term = loan.term();
+        if (term.ended().isEmpty()) {
+            put("days", days(term.days()));
+        }
+        put("last", words.formatDate(term.days().last()));
+        put(
+                "ended",
+                words.formatDate(term.ended()
+                        .map(moment ->
+                                LocalDate.ofInstant(moment, letter.library().zone()))
+                        .orElse(term.days().last())));
+        put("key", loan.key().name());
+        if (term.canBeExtended()) {
+            put("latest", words.formatDate(term.lastExtensionDay()));
+        }
+        enableIf("bring", loan.key().mustBeReturned());
+        enableIf(
+                "returned",
+                loan.key().state() == LoanKey.State.RETURNED && !loan.key().isCode());
+    }
+
+    private String name(LoanPlace place) {
+        return format("loan." + place.kind(), Map.of("label", SingleLine.of(place.label())));
+    }
+
+    private String days(RuleTerms.Days days) {
+        return words.formatDate(days.first()) + " – " + words.formatDate(days.last());
+    }
+
+    private String deadline(Instant moment) {
+        return moment(MessageText.displayDeadline(moment, letter.library().zone()));
+    }
+
+    private String moment(Instant moment) {
+        return MessageText.formatDateTime(moment, letter.library().zone(), words);
+    }
+
+    private String format(String text, Map<String, String> arguments) {
+        return words.format(text, arguments).orElseThrow();
+    }
+
+    private void put(String name, String text) {
+        MessageText.put(values, name, text);
+    }
+
+    /** If the condition holds, sets an empty value, which enables the template lines that refer to it. */
+    private void enableIf(String name, boolean isTrue) {
+        if (isTrue) {
+            values.put(name, "");
+        }
+    }
+}

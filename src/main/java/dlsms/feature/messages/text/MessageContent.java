@@ -1,0 +1,61 @@
+package dlsms.feature.messages.text;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.User;
+import dlsms.feature.reservations.CalendarIds;
+import dlsms.integration.language.Translations;
+import java.net.URI;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A message with all the data that its text needs, read from the state at the time of sending.
+ *
+ * @param id stays the same when the message is resent, so that receivers can deduplicate it
+ * @param place empty if the notice is not about a seat
+ * @param links the message's links; the first is shown as a button
+ * @param loan present if the notice is about a loan or an application
+ * @param roomAnswer the answer to the question for rooms in an email to an approver; otherwise empty
+ */
+public record MessageContent(
+        String id,
+        PersonalNotice notice,
+        User recipient,
+        Optional<SeatLocation> place,
+        Library library,
+        List<Link> links,
+        Optional<LoanMessageData> loan,
+        String roomAnswer) {
+
+    public MessageContent(
+            String id,
+            PersonalNotice notice,
+            User recipient,
+            Optional<SeatLocation> place,
+            Library library,
+            List<Link> links,
+            Optional<LoanMessageData> loan) {
+        this(id, notice, recipient, place, library, links, loan, "");
+    }
+
+    /** The display names of a seat and its location. A missing name is an empty string. */
+    public record SeatLocation(String seat, String area, String floor, String branch, boolean isRoom) {
+
+        public SeatLocation(String seat, String area, String floor, String branch) {
+            this(seat, area, floor, branch, false);
+        }
+    }
+
+    /** @param siteUrl the base URL of the web pages, such as {@code https://seats.uni.example}; empty if not set */
+    public record Library(
+            String name, String siteUrl, ZoneId zone, CalendarIds calendarIds, Translations translations) {
+
+        public Library(String name, String address, ZoneId zone) {
+            this(name, address, zone, CalendarIds.NUMBERED, Translations.bundled());
+        }
+    }
+
+    /** @param label the link's text, in the reader's language */
+    public record Link(String label, URI url) {}
+}

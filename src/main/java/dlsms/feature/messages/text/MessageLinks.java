@@ -1,0 +1,105 @@
+package dlsms.feature.messages.text;
+
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.User;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Creates a message's links: the reader's available actions or, failing that, a link to a details page. */
+public final class MessageLinks implements BiFunction<User, PersonalNotice, List<MessageContent.Link>> {
+
+    private final String site;
+    private final ActionLinks actions;
+    private final Supplier<Translations> translations;
+
+    /** @param site the base URL of the web pages */
+    public MessageLinks(URI site, ActionLinks actions, Supplier<Translations> translations) {
+        this.site = site.toString().replaceFirst("/+$", "");
+        this.actions = actions;
+        this.translations = translations;
+    }
+
+    @Override
+    public List<MessageContent.Link> apply(User recipient, PersonalNotice notice) {
+        MessageFormatter words = MessageFormatter.of(translations.get(), recipient);
+        List<ActionLink> possible = ActionLinks.linksFor(notice);
+        return possible.isEmpty()
+                ? Stream.concat(
+                                Stream.of(pageLink(words, notice.kind())),
+                                notice.loan().flatMap(news -> drawLink(words, news)).stream())
+                        .toList()
+                : Stream.concat(
+                                possible.stream()
+                                        .map(link -> link(words, link.action().name(), actions.path(link, recipient))),
+                                notice.isForSeries() ? Stream.of(pageLink(words, notice.kind())) : Stream.empty())
+                        .toList();
+    }
+
+    private MessageContent.Link pageLink(MessageFormatter words, PersonalNotice.Kind kind) {
+        return switch (kind) {
+            case RESERVED,
+                    MOVED,
+                    CHANGED,
+                    SEAT_RESTORED,
+                    WAITS_ON,
+                    CLOSED_THEN,
+                    LENT_SEAT_CLOSED,
+                    CHECK_IN_SOON,
+                    ENDS_SOON,
+                    CLOSES_SOON,
+                    OWN_RESERVED,
+                    OWN_CHANGED,
+                    OWN_ACCEPTED,
+                    OWN_DECLINED,
+                    OWN_CHECKED_IN,
+                    OWN_CHECKED_OUT,
+                    OWN_CANCELLED -> link(words, "mine", "/#mine");
+            case SEAT_FREE,
+                    OFFER_OVER,
+                    WAIT_ENDED,
+                    TAKEN_OFF_WAITLIST,
+                    CANCELLED,
+                    NO_SHOW,
+                    STAYED_AWAY,
+                    NO_SHOW_WITHDRAWN,
+                    PAUSE_LIFTED,
+                    UNBLOCKED -> link(words, "find", "/");
+            case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
+                link(words, "mine", "/#mine");
+            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
+            case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(words, "mine", "/#mine");
+            case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> link(words, "mine", "/#mine");
+            case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> link(words, "find", "/");
+            case APPROVAL_REQUESTED -> link(words, "approvals", "/staff#approvals");
+            case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
+            case ACCOUNT_ENDS -> link(words, "keep", "/#me");
+            case LOAN -> link(words, "loans", "/#loans");
+        };
+    }
+
+    /** Returns the link to the draw. The ticket code is in the URL fragment, which browsers never send to a server. */
+    private Optional<MessageContent.Link> drawLink(MessageFormatter words, LoanUpdate news) {
+        if (news.step() == LoanUpdate.Step.APPLICATION_WITHDRAWN) {
+            return Optional.empty();
+        }
+        return news.application()
+                .map(application -> link(
+                        words,
+                        "draw",
+                        "/draw/" + application.allocation() + "#"
+                                + application.ticket().code()));
+    }
+
+    private MessageContent.Link link(MessageFormatter words, String label, String path) {
+        return new MessageContent.Link(words.format("link." + label, Map.of()).orElseThrow(), URI.create(site + path));
+    }
+}

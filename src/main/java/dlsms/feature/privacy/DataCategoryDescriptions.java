@@ -1,0 +1,297 @@
+package dlsms.feature.privacy;
+
+import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.DrawPriority;
+import dlsms.core.model.LoanLimits;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.TermsOfUse;
+import dlsms.core.model.state.AccountReview;
+import dlsms.wire.v1.DataCategory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes the categories of personal data in a cluster. A category is listed if its feature is enabled, or if some of
+ * its data is still stored.
+ */
+final class DataCategoryDescriptions {
+
+    private static final String ACCOUNT_LIFETIME = "as long as the account";
+
+    private final Installation.Servers servers;
+    private final PersonalDataInventory inventory;
+    private final List<DataCategory> all = new ArrayList<>();
+
+    DataCategoryDescriptions(Installation.Servers servers, PersonalDataInventory inventory) {
+        this.servers = servers;
+        this.inventory = inventory;
+    }
+
+    List<DataCategory> all() {
+        addAccounts();
+        addReservations();
+        if (inventory.hasLoans()) {
+            addLoans();
+        }
+        addBehaviourRecords();
+        addMessages();
+        addLogs();
+        return all;
+    }
+
+    private void add(String id, String what, String why, String source, String howLong) {
+        all.add(DataCategory.newBuilder()
+                .setId(id)
+                .setWhat(what)
+                .setWhy(why)
+                .setSource(source)
+                .setHowLong(howLong)
+                .build());
+    }
+
+    private void addAccounts() {
+        String fields = Stream.of(ProfileField.values())
+                .filter(field ->
+                        inventory.anyUserMatches(user -> isSet(user.details().profile(), field)))
+                .map(field -> ", " + title(field))
+                .collect(Collectors.joining());
+        boolean recordsLastUse = inventory.retention().unusedMonths() > 0
+                || inventory.anyUserMatches(user -> user.lifecycle().lastUsed().isPresent());
+        add(
+                "accounts",
+                "accounts: student ID, name, role, blocks, time of creation" + fields
+                        + (recordsLastUse ? ", last use" : ""),
+                "to know who has a seat, and which rules apply",
+                servers.signIn().isEmpty() ? "the person, staff or an import" : "the sign-in, staff or an import",
+                accountRetention(inventory.retention()));
+        if (inventory.anyUserMatches(user ->
+                !user.passwordHash().isEmpty() || user.details().signInCode().isPresent())) {
+            add(
+                    "passwords",
+                    "a hash of the password or of a one-time code",
+                    "to sign in",
+                    "the person",
+                    ACCOUNT_LIFETIME);
+        }
+        if (inventory.anyUserMatches(user -> !user.security().equals(AccountSecurity.NONE))) {
+            add(
+                    "credentials",
+                    "signed-out sessions, the seed of an authenticator app, and who created a program's key",
+                    "to protect accounts",
+                    "the person, staff",
+                    ACCOUNT_LIFETIME);
+        }
+        if (TermsOfUse.of(inventory.library()).version() > 0) {
+            add(
+                    "terms",
+                    "the accepted version of the terms of use, and the time of acceptance",
+                    "to know who has agreed to the terms",
+                    "the person",
+                    ACCOUNT_LIFETIME);
+        }
+        if (!servers.signIn().isEmpty()
+                || inventory.anyUserMatches(user -> !user.details().identities().isEmpty())) {
+            add(
+                    "identities",
+                    "the person's permanent name at the university's sign-in service",
+                    "to keep others from getting the account",
+                    "the sign-in",
+                    ACCOUNT_LIFETIME + ", or until staff remove the link");
+        }
+    }
+
+    private static boolean isSet(Profile profile, ProfileField field) {
+        return !(field == ProfileField.LANGUAGE ? profile.messageLanguage() : profile.get(field)).isEmpty();
+    }
+
+    private static String title(ProfileField field) {
+        return switch (field) {
+            case GROUP -> "group";
+            case CARD -> "number of the library card";
+            case EMAIL -> "mail address and whether mails to it are returned";
+            case LANGUAGE -> "language";
+            case MESSAGES -> "choice of messages";
+        };
+    }
+
+    private static String accountRetention(RetentionPeriods periods) {
+        return periods.unusedMonths() == 0
+                ? "until staff erase or end the account"
+                : "until the account has not been used for " + pluralize(periods.unusedMonths(), "month")
+                        + " and " + AccountReview.NOTICE_PERIOD.toDays()
+                        + " days have passed after a warning, or until staff"
+                        + " erase or end it. Accounts of staff, operators and programs don't end by themselves";
+    }
+
+    static String pluralize(int number, String unit) {
+        return number + " " + unit + (number == 1 ? "" : "s");
+    }
+
+    private void addReservations() {
+        add(
+                "reservations",
+                "reservations: seat, times, check-in and its proof, breaks, reports of an empty seat, guests and their"
+                        + " answers, who of them is in the room while it is in use, approval, outcome;"
+                        + " the answer to a room question, which an erasure deletes",
+                "to give out seats and rooms, and for reports",
+                "the person, guests, staff, other users",
+                reservationRetention(inventory.retention()));
+        add(
+                "waitlist",
+                "waitlist entries: the wanted place and time, and the offered seat",
+                "to offer free seats in turn",
+                "the person",
+                "until the entry is removed or replaced" + nameRetentionClause("the wait is over"));
+        if (inventory.has(BookingRule.DAILY_DRAW)
+                || inventory.anyUserMatches(
+                        user -> !user.details().history().drawPriority().equals(DrawPriority.NONE))) {
+            add(
+                    "draw_entries",
+                    "entries in the daily draw: period, preferences, guests, room answer, weekdays;"
+                            + " the number of lost draws",
+                    "to give out seats in random order, starting with the people who lost most often",
+                    "the person, the system",
+                    "an entry until its last draw; the number until the end of the next reservation that is won,"
+                            + " or of the account");
+        }
+    }
+
+    private static String reservationRetention(RetentionPeriods periods) {
+        int names = periods.namesDays();
+        int retention = periods.retentionDays();
+        if (names > 0 && (retention == 0 || names <= retention)) {
+            return pluralize(names, "day") + " after the end (keep_names_days); then only totals without names remain";
+        }
+        return retention > 0
+                ? pluralize(retention, "day") + " after the end (retention_days)"
+                : "forever; after an erasure under a number without a name";
+    }
+
+    private void addLoans() {
+        add(
+                "loans",
+                "long loans: place, period, extension, number and state of the key, reminders",
+                "to lend lockers, carrels and seats, and to get their keys back",
+                "the person, staff",
+                loanRetention("the loan's end and the key's return"));
+        add(
+                "applications",
+                "applications for places: random ticket, weight by group, wishes, rank, offered place, why it left",
+                "to give places by a draw that anybody can check. The order follows automatically from a public number",
+                "the person, the system, staff",
+                loanRetention("the end of the allocation's period"));
+    }
+
+    private String loanRetention(String end) {
+        int names = inventory.retention().namesDays();
+        int kept = (int) LoanLimits.RETENTION.toDays();
+        return names > 0 && names < kept
+                ? pluralize(names, "day") + " after " + end + " (keep_names_days); without the name "
+                        + pluralize(kept, "day")
+                : pluralize(kept, "day") + " after " + end;
+    }
+
+    /**
+     * Returns the phrase that says when keep_names_days removes an item.
+     *
+     * @param condition what must be true of the item in addition to its age; may be empty
+     */
+    private String nameRetentionClause(String condition) {
+        int days = inventory.retention().namesDays();
+        return days == 0
+                ? ", at most " + ACCOUNT_LIFETIME
+                : ", or after " + pluralize(days, "day") + (condition.isEmpty() ? "" : " if " + condition);
+    }
+
+    private void addBehaviourRecords() {
+        if (inventory.has(BookingRule.NO_SHOWS_MAX)
+                || inventory.anyUserMatches(user -> !user.details().noShows().isEmpty()
+                        || !user.details().history().localPenalties().isEmpty()
+                        || user.details().pausedUntil().isPresent())) {
+            add(
+                    "no_shows",
+                    "times of missed reservations, and the pauses that they caused",
+                    "to apply the library's rule on no-shows, which pauses an account automatically",
+                    "the system",
+                    "until later ones replace them or staff forgive them" + nameRetentionClause("no rule counts them"));
+        }
+        if (inventory.anyUserMatches(user -> !user.details().history().uses().isEmpty())) {
+            add(
+                    "uses",
+                    "minutes and number of reservations by area in a week, month or term",
+                    "to apply the library's limits",
+                    "the system",
+                    "until a later period replaces them" + nameRetentionClause("their period is over"));
+        }
+        if (inventory.anyUserMatches(
+                user -> !user.details().history().problemReports().isEmpty())) {
+            add(
+                    "problem_reports",
+                    "times of the person's latest reports of occupied or broken seats",
+                    "to limit the number of reports in a day",
+                    "the person",
+                    "until later reports replace them" + nameRetentionClause(""));
+        }
+        if (inventory.anyUserMatches(
+                user -> !user.details().history().missedMeetings().isEmpty())) {
+            add(
+                    "missed_meetings",
+                    "the latest rooms that the person had confirmed as a guest, and that were released as no-shows",
+                    "to withdraw the no-show if a gate reports the person's entry late",
+                    "the system",
+                    "until later ones replace them" + nameRetentionClause(""));
+        }
+        if (inventory.anyUserMatches(user -> user.details().history().passage().isPresent())) {
+            add(
+                    "passages",
+                    "branch, time and direction of the newest passage through a gate",
+                    "to check in and to count breaks",
+                    "the gates",
+                    "until the next passage" + nameRetentionClause(""));
+        }
+    }
+
+    private void addMessages() {
+        if (!servers.push().isEmpty()
+                || inventory.anyUserMatches(
+                        user -> !user.details().subscriptions().isEmpty())) {
+            add(
+                    "push_subscriptions",
+                    "address and keys of each browser that shows notifications",
+                    "to tell the person when no page is open",
+                    "the person's browser, with their permission",
+                    "until the person turns them off or signs out, at most " + ACCOUNT_LIFETIME);
+        }
+        if (!servers.mail().isEmpty()
+                || !servers.push().isEmpty()
+                || !inventory.webhooks().isEmpty()) {
+            add(
+                    "messages",
+                    "messages that wait, and who was told of the last 20 changes by staff",
+                    "to tell people what happens to their seats",
+                    "the system",
+                    "until they are sent or out of date; the list until later changes replace it");
+        }
+    }
+
+    private void addLogs() {
+        add(
+                "changes",
+                "who changed what and when, the reasons that staff gave, and the notices that follow from it",
+                "to keep the nodes equal, to tell people, and to settle disputes",
+                "the system, staff",
+                servers.postgres().isEmpty()
+                        ? "as long as the nodes keep their history of changes"
+                        : "as long as the history of changes on the nodes and the audit log in PostgreSQL");
+        add(
+                "network_addresses",
+                "network addresses, with sign-ins and refused calls",
+                "to ward off attacks",
+                "the connection",
+                "as long as the logs are kept");
+    }
+}

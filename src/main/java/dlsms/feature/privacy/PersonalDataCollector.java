@@ -1,0 +1,190 @@
+package dlsms.feature.privacy;
+
+import dlsms.core.model.Announcement;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Permission;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.loans.Allocations;
+import dlsms.feature.loans.ApplicationView;
+import dlsms.feature.loans.Loans;
+import dlsms.feature.notices.NoticeList;
+import dlsms.feature.reservations.DailyDraws;
+import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.Waitlist;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.PastReservations;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/** Collects what the nodes store about one person. Thread-safe. */
+public final class PersonalDataCollector {
+
+    /** The maximum number of reservations, and of invitations, returned for one person. */
+    public static final int LISTED_MAX = 5_000;
+
+    /**
+     * The scan limit for a user's own request. Past reservations must be scanned because they have no index by guest.
+     */
+    private static final int USER_SCAN_MAX = 200_000;
+
+    /** The higher scan limit for staff, who ask rarely and must be able to give a complete answer. */
+    private static final int STAFF_SCAN_MAX = 2_000_000;
+
+    private static final Comparator<Reservation> NEWEST_FIRST =
+            Comparator.comparing(Reservation::id).reversed();
+
+    private final Gateway gateway;
+    private final NoticeList notices;
+
+    public PersonalDataCollector(Gateway gateway, NoticeList notices) {
+        this.gateway = gateway;
+        this.notices = notices;
+    }
+
+    /**
+     * A list of reservations, newest first.
+     *
+     * @param isComplete false if older reservations may be missing
+     */
+    public record ReservationListing(List<Reservations.Detail> details, boolean isComplete) {}
+
+    /** The records about one person. The {@code user} record still contains its secrets. */
+    public record PersonalRecords(
+            User user,
+            ReservationListing reservations,
+            ReservationListing invitations,
+            List<Waitlist.EntryView> waitlist,
+            List<DailyDraws.EntryView> drawEntries,
+            List<PersonalNotice> notices,
+            List<QueuedMessage> messages,
+            List<Announcement> announcements,
+            LoanRecords lending,
+            RetentionPeriods retention) {}
+
+    /**
+     * A person's loans and applications, newest first.
+     *
+     * @param isComplete false if an application is still hidden from the caller
+     */
+    public record LoanRecords(List<Loans.LoanView> loans, List<ApplicationView> applications, boolean isComplete) {}
+
+    /**
+     * The data that is read from memory.
+     *
+     * @param seats all seats with everybody's reservations
+     */
+    private record InMemoryData(Reservations.LiveReservations own, Timetable seats) {}
+
+    /** The reservations from memory and disk, before their seats and people are looked up. */
+    private record ScanResult(List<Reservation> own, List<Reservation> invitations, boolean isComplete) {}
+
+    /** Returns the maximum number of records to scan for this caller. */
+    public static int scanMax(Call call) {
+        return call.actor().rights().has(Permission.ADMINISTER) ? STAFF_SCAN_MAX : USER_SCAN_MAX;
+    }
+
+    public CompletableFuture<Result<PersonalRecords>> collect(Call call, UserId user) {
+        return Inputs.check(Inputs.checkActsFor(call, user))
+                .then(valid -> gateway.read(call, state -> readInMemory(state, user)))
+                .thenCompose(read -> read.flatMap(live -> Result.of(live, Refusal.ACCOUNT_UNKNOWN))
+                        .then(live -> gateway.runAsync(() -> search(user, live, scanMax(call)))
+                                .thenCompose(scan -> complete(call.withLocalRead(read.index()), user, scan))));
+    }
+
+    private static Optional<InMemoryData> readInMemory(LibraryState state, UserId user) {
+        return state.user(user)
+                .map(any -> new InMemoryData(Reservations.LiveReservations.of(state, user), state.timetable()));
+    }
+
+    private ScanResult search(UserId user, InMemoryData live, int scanMax) {
+        List<Reservation> own = live.own().mergeWith(gateway.machine().pastOf(user, LISTED_MAX + 1));
+        var invitations = new TreeMap<Integer, Reservation>();
+        Consumer<Reservation> add =
+                each -> each.party().guest(user).ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
+        // Scan all seats, because the guest index omits completed reservations that are still in memory.
+        live.seats()
+                .seats()
+                .forEach(seat ->
+                        seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(add));
+        var seen = new AtomicInteger();
+        PastReservations.scan(gateway.machine(), live.own().lastReservationId(), scanMax, past -> {
+            seen.addAndGet(past.size());
+            past.forEach(add);
+            return false;
+        });
+        return new ScanResult(own, List.copyOf(invitations.values()), seen.get() < scanMax);
+    }
+
+    private CompletableFuture<Result<PersonalRecords>> complete(Call call, UserId user, ScanResult scan) {
+        return notices.list(call, user, NoticeList.CACHED_NOTICES_MAX)
+                .thenCompose(result -> result.then(received -> gateway.read(
+                        call,
+                        state -> state.user(user)
+                                .map(account ->
+                                        toRecords(state, account, scan, received, loanRecords(state, call, user))))))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
+    }
+
+    private static PersonalRecords toRecords(
+            LibraryState state, User user, ScanResult scan, List<PersonalNotice> received, LoanRecords lending) {
+        return new PersonalRecords(
+                user,
+                toListing(state, scan.own(), true),
+                toListing(state, scan.invitations(), scan.isComplete()),
+                state.waitlistOf(user.id()).stream()
+                        .map(entry -> Waitlist.EntryView.of(state, entry))
+                        .toList(),
+                state.draws().entriesOf(user.id()).stream()
+                        .map(entry -> DailyDraws.EntryView.of(state, entry))
+                        .toList(),
+                received,
+                state.messages().all().stream()
+                        .filter(message -> message.notice().user().equals(user.id()))
+                        .toList(),
+                state.messages().announcements().stream()
+                        .filter(announcement -> announcement.people().contains(user.id()))
+                        .toList(),
+                lending,
+                RetentionPeriods.of(state));
+    }
+
+    private LoanRecords loanRecords(LibraryState state, Call call, UserId user) {
+        Instant now = gateway.now();
+        List<ApplicationView> visible = Allocations.visibleApplications(state, call.actor(), user)
+                .map(each -> ApplicationView.of(state, each, now))
+                .toList();
+        return new LoanRecords(
+                state.loans()
+                        .loansOf(user)
+                        .map(loan -> Loans.LoanView.of(state, loan, now))
+                        .toList()
+                        .reversed(),
+                visible.reversed(),
+                visible.size() == state.loans().applicationsOf(user).count());
+    }
+
+    private static ReservationListing toListing(LibraryState state, List<Reservation> all, boolean isScanComplete) {
+        return new ReservationListing(
+                all.stream()
+                        .sorted(NEWEST_FIRST)
+                        .limit(LISTED_MAX)
+                        .map(each -> Reservations.detail(state, each))
+                        .toList(),
+                isScanComplete && all.size() <= LISTED_MAX);
+    }
+}

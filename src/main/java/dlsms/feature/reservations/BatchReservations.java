@@ -1,0 +1,125 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LibraryCommand.ReserveSeveral;
+import dlsms.core.model.command.LibraryCommand.SeatTime;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CommandAnswer;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Makes one or more reservations atomically: given seats, the same every week, or any that fit. Thread-safe. */
+public final class BatchReservations {
+
+    private final Gateway gateway;
+
+    public BatchReservations(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** @param weeks the number of consecutive weeks; 1 for no repetition */
+    public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
+            Call call, UserId user, List<SeatTime> requested, int weeks, PartyRequest party) {
+        return Inputs.check(
+                        Inputs.checkActsFor(call, user),
+                        validate(requested, weeks),
+                        checkInvitationCount(requested.size() * (long) weeks, party))
+                .then(valid -> gateway.read(call, state -> repeatWeekly(state, requested, weeks)))
+                .thenCompose(result -> result.then(all -> gateway.propose(
+                        call, new LibraryCommand.ReserveSeveral(user, all, party), CommandAnswer::outcome)))
+                .thenCompose(written -> withDetails(call, written));
+    }
+
+    CompletableFuture<Result<List<Reservations.Detail>>> withDetails(Call call, Result<Outcome> written) {
+        return gateway.readAfterWrite(
+                call,
+                written,
+                (state, outcome) -> toAnySeatResult(state, outcome).reservations());
+    }
+
+    /** The reservations of the seats that fit, or else the user's place on the waitlist. */
+    public record AnySeatResult(List<Reservations.Detail> reservations, Optional<Waitlist.EntryView> waitlistEntry) {}
+
+    public CompletableFuture<Result<AnySeatResult>> reserveAny(Call call, LibraryCommand.ReserveAny command) {
+        return Inputs.check(
+                        Inputs.checkActsFor(call, command.criteria().user()),
+                        Inputs.between("together", command.together(), 1, LibraryCommand.ReserveAny.ADJACENT_SEATS_MAX),
+                        checkInvitationCount(
+                                command.together(), command.criteria().party()))
+                .then(valid -> gateway.propose(call, command, CommandAnswer::outcome))
+                .thenCompose(written -> toAnySeatResult(call, written));
+    }
+
+    CompletableFuture<Result<AnySeatResult>> toAnySeatResult(Call call, Result<Outcome> written) {
+        return gateway.readAfterWrite(call, written, (state, outcome) -> toAnySeatResult(state, outcome));
+    }
+
+    private static AnySeatResult toAnySeatResult(LibraryState state, Outcome outcome) {
+        if (outcome instanceof Outcome.WaitlistJoined(WaitlistEntry entry)) {
+            return new AnySeatResult(List.of(), Optional.of(Waitlist.EntryView.ofJoined(state, entry)));
+        }
+        List<Reservation> created = ((Outcome.ReservedSeveral) outcome).reservations();
+        return new AnySeatResult(
+                created.stream().map(each -> Reservations.detail(state, each)).toList(), Optional.empty());
+    }
+
+    /** Limits the number of invitations, because each invitation triggers a message. */
+    private static Optional<Failure> checkInvitationCount(long reservations, PartyRequest party) {
+        return reservations * party.guests().size() <= ReserveSeveral.RESERVATIONS_MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE,
+                        "guests",
+                        "guests times reservations is at most " + ReserveSeveral.RESERVATIONS_MAX));
+    }
+
+    private static Optional<Failure> validate(List<SeatTime> requested, int weeks) {
+        if (requested.isEmpty()) {
+            return Optional.of(Failure.Invalid.of(
+                    Failure.InvalidReason.BAD_VALUE, "reservations", "reservations must name at least one seat"));
+        }
+        return weeks >= 1 && (long) requested.size() * weeks <= ReserveSeveral.RESERVATIONS_MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE,
+                        "weeks",
+                        "weeks is at least 1, and reservations times weeks at most "
+                                + ReserveSeveral.RESERVATIONS_MAX));
+    }
+
+    /** Repeats the slots weekly at the same local time, even across a daylight saving change. */
+    private static List<SeatTime> repeatWeekly(LibraryState state, List<SeatTime> requested, int weeks) {
+        return IntStream.range(0, weeks)
+                .boxed()
+                .flatMap(week -> requested.stream().map(each -> plusWeeks(state, each, week)))
+                .toList();
+    }
+
+    private static SeatTime plusWeeks(LibraryState state, SeatTime requested, int weeks) {
+        ZoneOffsets zone = state.seat(requested.seat())
+                .map(seat -> state.calendars().at(seat).zone())
+                .orElse(ZoneOffsets.UTC);
+        List<Instant> times = Stream.of(
+                        requested.slot().start(), requested.slot().end())
+                .map(time ->
+                        weeks == 0 ? time : zone.toInstant(zone.toLocal(time).plusWeeks(weeks)))
+                .toList();
+        return new SeatTime(requested.seat(), new Slot(times.getFirst(), times.getLast()));
+    }
+}

@@ -1,0 +1,163 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.integration.auth.PresenceCodes;
+import dlsms.integration.auth.RateLimiter;
+import dlsms.net.gate.CallerAddress;
+import dlsms.net.gate.Network;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Determines a call's proof of presence: a code from a screen, or the caller's network address. Thread-safe. */
+public final class PresenceProofs {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PresenceProofs.class);
+
+    /** The name of the limit that is reported to a user who has entered too many wrong codes. */
+    static final String WRONG_CODES_LIMIT_NAME = "wrongScreenCodesMax";
+
+    private static final int BURST_WRONG_CODES_MAX = 5;
+    private static final int ACCOUNTS_MAX = 100_000;
+    private static final int HISTORY_SEARCH_MAX = 200;
+
+    private final Gateway gateway;
+    private final PresenceCodes codes;
+
+    // Limits wrong codes per account rather than per address, because a whole campus may share one address.
+    private final RateLimiter<UserId> wrongCodes =
+            new RateLimiter<>(System::nanoTime, BURST_WRONG_CODES_MAX, PresenceCodes.STEP, ACCOUNTS_MAX);
+
+    PresenceProofs(Gateway gateway) {
+        this.gateway = gateway;
+        this.codes = new PresenceCodes(gateway::clusterSecret);
+    }
+
+    /** The presence rules that apply to a user at a seat. */
+    public record Target(Scope area, BookingRules rules) {
+
+        /**
+         * Returns the rules for a user at a seat, or empty if the seat is unknown.
+         *
+         * @param start the start of the reservation
+         */
+        static Optional<Target> of(LibraryState state, SeatId seat, UserId user, Instant start) {
+            return state.seat(seat)
+                    .map(Scope::of)
+                    .map(area -> new Target(area, state.rules().at(area.of(User.groupOf(state.user(user))), start)));
+        }
+
+        public static Optional<Target> of(LibraryState state, Reservation reservation) {
+            return of(
+                    state,
+                    reservation.seat(),
+                    reservation.user(),
+                    reservation.slot().start());
+        }
+
+        /** Returns the proof that the caller's network address provides without a code, if any. */
+        public Optional<Proof> proofByAddress(CallerAddress from) {
+            return PresenceRequirement.of(rules) == PresenceRequirement.NETWORK && isInNetwork(from)
+                    ? Optional.of(Proof.NETWORK)
+                    : Optional.empty();
+        }
+
+        public boolean isInNetwork(CallerAddress from) {
+            return !from.equals(CallerAddress.UNKNOWN)
+                    && rules.list(BookingRule.NETWORKS).stream()
+                            .anyMatch(each -> Network.parse(each).contains(from.address()));
+        }
+    }
+
+    /**
+     * Checks the code or, without a code, the caller's address. Skips reading the state if no proof is needed.
+     *
+     * @param target finds the presence rules, on the main loop; returns empty if the command will be refused anyway
+     */
+    CompletableFuture<Result<Optional<Proof>>> determine(
+            Call call, String code, Function<LibraryState, Optional<Target>> target) {
+        if (code.isBlank() && !gateway.machine().presence().isNeeded()) {
+            return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
+        }
+        return gateway.read(call, target)
+                .thenApply(result -> result.flatMap(found -> found.filter(
+                                each -> PresenceRequirement.of(each.rules()) != PresenceRequirement.NONE)
+                        .map(each -> code.isBlank()
+                                ? Result.ok(each.proofByAddress(call.address()))
+                                : check(call, code, each))
+                        .orElseGet(() -> Result.ok(Optional.empty()))))
+                .thenCompose(result -> !result.isRefusal()
+                                || code.isBlank()
+                                || call.requestId().isEmpty()
+                        ? CompletableFuture.completedFuture(result)
+                        : refuseUnlessRetry(call, result));
+    }
+
+    /** A code may have expired since the first attempt. A retry needs no proof, as it gets that attempt's answer. */
+    private CompletableFuture<Result<Optional<Proof>>> refuseUnlessRetry(Call call, Result<Optional<Proof>> refused) {
+        return gateway.read(
+                        call.withLocalRead(refused.index()),
+                        state -> gateway.machine().outcomeOf(call.actor().user(), call.requestId()))
+                .thenApply(read -> read.flatMap(first -> first.isPresent() ? Result.ok(Optional.empty()) : refused));
+    }
+
+    private Result<Optional<Proof>> check(Call call, String code, Target target) {
+        UserId user = call.actor().user();
+        long waitMillis = wrongCodes.waitMillis(user);
+        boolean isTyped = code.indexOf('.') < 0;
+        if (waitMillis > 0 && isTyped) {
+            return Result.failed(new Failure.Busy(WRONG_CODES_LIMIT_NAME, waitMillis));
+        }
+        PresenceCodes.CheckResult check = codes.check(code.strip(), target.area(), call.address(), gateway.now());
+        if (isTyped && !(check instanceof PresenceCodes.CheckResult.Valid)) {
+            wrongCodes.consume(user);
+            if (wrongCodes.waitMillis(user) > 0) {
+                LOG.info("event=screen-codes-wrong user={}", user);
+            }
+        }
+        return requireValid(check).map(valid -> Optional.of(Proof.CODE));
+    }
+
+    public static Result<PresenceCodes.CheckResult.Valid> requireValid(PresenceCodes.CheckResult check) {
+        return switch (check) {
+            case PresenceCodes.CheckResult.Valid valid -> Result.ok(valid);
+            case PresenceCodes.CheckResult.TooOld old ->
+                Result.failed(new Failure.Rejected(Refusal.CODE_TOO_OLD.rejected()));
+            case PresenceCodes.CheckResult.Wrong wrong ->
+                Result.failed(new Failure.Rejected(Refusal.CODE_WRONG.rejected()));
+        };
+    }
+
+    /**
+     * Returns the user's reservations, including released ones, that a proof of presence at this time may apply to.
+     * Reads from disk.
+     */
+    public static List<Reservation> recentReservations(
+            Gateway gateway, UserId user, List<Reservation> live, Instant time) {
+        var relevantPeriod = new Slot(time, time.plus(Passage.PRESENCE_DURATION_MAX));
+        return Stream.concat(live.stream(), gateway.machine().pastOf(user, HISTORY_SEARCH_MAX).stream())
+                .filter(each -> each.slot().overlaps(relevantPeriod))
+                .toList();
+    }
+}

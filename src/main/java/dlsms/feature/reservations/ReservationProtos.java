@@ -1,0 +1,136 @@
+package dlsms.feature.reservations;
+
+import com.google.protobuf.Timestamp;
+import dlsms.core.model.Actor;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.UserId;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.Guest;
+import dlsms.wire.v1.Party;
+import dlsms.wire.v1.Reservation;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+
+/** Converts reservations to API messages. */
+public final class ReservationProtos {
+
+    private ReservationProtos() {}
+
+    public static Reservation of(Reservations.Detail detail) {
+        dlsms.core.model.Reservation reservation = detail.reservation();
+        var message = Reservation.newBuilder()
+                .setId(reservation.id().value())
+                .setUserId(reservation.user().value())
+                .setSeatId(reservation.seat().value())
+                .setStartTime(Convert.timestamp(reservation.slot().start()))
+                .setEndTime(Convert.timestamp(reservation.slot().end()))
+                .setStatus(Reservation.Status.valueOf(reservation.status().name()))
+                .setCreateTime(Convert.timestamp(reservation.created()))
+                .setBranch(detail.seat().branch())
+                .setArea(detail.seat().area())
+                .setSeatLabel(detail.seat().label())
+                .setGroupRoom(detail.seat().isRoom())
+                .setStudentId(reservation.isAnonymous() ? "" : detail.user().studentId())
+                .setUserName(detail.user().name());
+        reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);
+        if (reservation.status() == dlsms.core.model.Reservation.Status.CONFIRMED && !reservation.startsAutomatically()
+                || reservation.isAway()) {
+            detail.releasedAt().map(Convert::timestamp).ifPresent(message::setCheckInDeadline);
+        }
+        reservation
+                .details()
+                .origin()
+                .ifPresent(first -> message.setFirstId(first.id().value()));
+        reservation.details().source().ifPresent(source -> message.setSourceId(source.id()));
+        reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
+        reservation.details().proof().map(Proof::field).ifPresent(message::setProof);
+        reservation.details().countedFrom().map(Convert::timestamp).ifPresent(message::setCountedFromTime);
+        if (!reservation.party().equals(dlsms.core.model.Party.NONE)) {
+            message.setParty(party(detail));
+        }
+        reservation
+                .details()
+                .problem()
+                .ifPresent(problem -> message.getSeatProblemBuilder()
+                        .setKind(dlsms.wire.v1.SeatProblem.Kind.valueOf(
+                                problem.kind().name()))
+                        .setCreateTime(Convert.timestamp(problem.time())));
+        message.setExtensions(reservation.details().extensions())
+                .setNoCheckIn(reservation.details().noCheckIn())
+                .setRoomAnswer(reservation.details().roomAnswer())
+                .setAway(reservation.isAway())
+                .setUncounted(reservation.details().uncounted())
+                .setContinued(reservation.isContinued())
+                .setInterrupted(reservation.details().interrupted())
+                .setReportedEmpty(reservation.isReportedEmpty());
+        return message.build();
+    }
+
+    /** Converts a reservation for a caller who may be one of its guests. */
+    public static Reservation forCaller(Reservations.Detail detail, Actor caller) {
+        return detail.isVisibleTo(caller) ? of(detail) : forGuest(detail, caller.user());
+    }
+
+    /**
+     * Converts the result of a dry run. Its guests are exactly as the host entered them; see {@link Rooms#dryRunParty}.
+     */
+    static Reservation ofDryRun(Reservations.Detail detail, List<String> guests) {
+        Reservation.Builder message = of(detail).toBuilder();
+        if (message.hasParty()) {
+            message.getPartyBuilder().clearGuests();
+            guests.forEach(typed -> message.getPartyBuilder()
+                    .addGuestsBuilder()
+                    .setInvitedAs(typed)
+                    .setAnswer(Guest.Answer.INVITED));
+        }
+        return message.build();
+    }
+
+    /** Converts a reservation for a guest, who sees the host's name, but no student ID, answer or other guests. */
+    public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
+        Reservation.Builder message =
+                of(detail).toBuilder().clearStudentId().clearProof().clearRoomAnswer();
+        message.getPartyBuilder().clearGuests();
+        detail.reservation()
+                .party()
+                .guest(guest)
+                .ifPresent(own -> message.getPartyBuilder().addGuests(guest(detail, own)));
+        return message.build();
+    }
+
+    private static Party party(Reservations.Detail detail) {
+        dlsms.core.model.Party party = detail.reservation().party();
+        var message = Party.newBuilder()
+                .setPeople(party.people())
+                .setConfirmationsNeeded(party.confirmationsNeeded())
+                .setApproved(party.approved());
+        party.guests().forEach(guest -> message.addGuests(guest(detail, guest)));
+        if (detail.reservation().isPending()) {
+            // Cap the confirmation and approval deadlines at the time when the seat is released anyway.
+            Instant latest = detail.reservation().heldForApprovalUntil().isPresent()
+                    ? detail.reservation().slot().end()
+                    : detail.releasedAt().orElseThrow();
+            Function<Instant, Timestamp> capped = by -> Convert.timestamp(by.isBefore(latest) ? by : latest);
+            party.confirmBy().map(capped).ifPresent(message::setConfirmDeadline);
+            party.approveBy().map(capped).ifPresent(message::setApprovalDeadline);
+        }
+        return message.build();
+    }
+
+    /** Converts a guest. Until the guest confirms, the host sees only the ID or address that the host entered. */
+    private static Guest guest(Reservations.Detail detail, dlsms.core.model.Guest guest) {
+        var message = Guest.newBuilder()
+                .setAnswer(guest.accepted()
+                        .map(accepted -> accepted ? Guest.Answer.CONFIRMED : Guest.Answer.DECLINED)
+                        .orElse(Guest.Answer.INVITED));
+        detail.guests().stream()
+                .filter(account -> account.id().equals(guest.user()))
+                .findFirst()
+                .ifPresent(account -> message.setName(guest.hasConfirmed() ? account.name() : "")
+                        .setInvitedAs(guest.identifier(account)
+                                .orElseGet(() ->
+                                        Rooms.placeholder(detail.reservation().party(), guest))));
+        return message.build();
+    }
+}

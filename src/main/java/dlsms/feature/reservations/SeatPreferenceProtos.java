@@ -1,0 +1,80 @@
+package dlsms.feature.reservations;
+
+import com.google.protobuf.Timestamp;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.ReserveAnySeatResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Converts requests for any seat that fits, and their results, from and to API messages. */
+final class SeatPreferenceProtos {
+
+    private static final String FIELD = "preferences";
+    private static final List<String> FEATURES = Stream.concat(
+                    Stream.of(Seat.POWER, Seat.MONITOR),
+                    Stream.of(SeatFeature.values()).map(SeatFeature::field))
+            .toList();
+
+    private SeatPreferenceProtos() {}
+
+    /** Returns the seat criteria of a user without guests. */
+    static Result<SeatCriteria> toCriteria(
+            UserId user, Timestamp start, Timestamp end, List<dlsms.wire.v1.SeatPreference> given) {
+        return Convert.slot(start, end)
+                .flatMap(slot -> preferences(given).map(all -> new SeatCriteria(user, slot, all, PartyRequest.ALONE)));
+    }
+
+    private static Result<List<SeatPreference>> preferences(List<dlsms.wire.v1.SeatPreference> given) {
+        return given.isEmpty() || given.size() > SeatCriteria.PREFERENCES_MAX
+                ? Convert.badValue(FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
+                : Result.mapAll(given, SeatPreferenceProtos::preference);
+    }
+
+    private static Result<SeatPreference> preference(dlsms.wire.v1.SeatPreference given) {
+        if (given.getSeatId() != 0) {
+            return Result.ok(SeatPreference.of(new SeatId(given.getSeatId())));
+        }
+        if (!FEATURES.containsAll(given.getFeaturesList())) {
+            return Convert.badValue(FIELD, "features must be among " + String.join(", ", FEATURES));
+        }
+        var place = new Scope(given.getBranch(), given.getArea());
+        return Inputs.check(
+                        Inputs.require(!place.branch().isBlank(), FIELD, "each preference needs a seat_id or a branch"),
+                        Inputs.place(place))
+                .map(valid -> new SeatPreference(
+                        Optional.empty(),
+                        place,
+                        FEATURES.stream()
+                                .filter(given.getFeaturesList()::contains)
+                                .toList(),
+                        Optional.of(given.getNearSeatId()).filter(id -> id > 0).map(SeatId::new)));
+    }
+
+    static dlsms.wire.v1.SeatPreference of(SeatPreference preference) {
+        return dlsms.wire.v1.SeatPreference.newBuilder()
+                .setSeatId(preference.seat().map(SeatId::value).orElse(0))
+                .setBranch(preference.place().branch())
+                .setArea(preference.place().area())
+                .addAllFeatures(preference.features())
+                .setNearSeatId(preference.near().map(SeatId::value).orElse(0))
+                .build();
+    }
+
+    static ReserveAnySeatResponse of(BatchReservations.AnySeatResult result) {
+        var response = ReserveAnySeatResponse.newBuilder();
+        result.reservations().forEach(each -> response.addReservations(ReservationProtos.of(each)));
+        result.waitlistEntry().map(WaitlistApi::entry).ifPresent(response::setWaitlistEntry);
+        return response.build();
+    }
+}

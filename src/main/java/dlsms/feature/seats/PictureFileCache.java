@@ -1,0 +1,49 @@
+package dlsms.feature.seats;
+
+import com.google.api.HttpBody;
+import com.google.protobuf.ByteString;
+import dlsms.core.model.Picture;
+import java.lang.ref.WeakReference;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Lets concurrent downloads of a picture share one disk read and one copy in memory. Thread-safe. */
+final class PictureFileCache {
+
+    private final Function<String, Optional<Picture.Content>> disk;
+    private final LongSupplier version;
+    private final Map<String, Copy> copies = new HashMap<>();
+
+    /** @param version the version at which the file was known to be on disk */
+    private record Copy(WeakReference<HttpBody> file, long version) {}
+
+    /** @param version changes whenever a file may have been deleted */
+    PictureFileCache(Function<String, Optional<Picture.Content>> disk, LongSupplier version) {
+        this.disk = disk;
+        this.version = version;
+    }
+
+    /** Returns the file with this hash. Blocks while any caller reads the disk. */
+    synchronized Optional<HttpBody> get(String hash) {
+        long current = version.getAsLong();
+        Optional<HttpBody> shared =
+                Optional.ofNullable(copies.get(hash)).map(copy -> copy.file().get());
+        if (shared.isPresent() && copies.get(hash).version() == current) {
+            return shared;
+        }
+        copies.values().removeIf(copy -> copy.file().refersTo(null));
+        Optional<HttpBody> file = disk.apply(hash).map(content -> shared.orElseGet(() -> body(content)));
+        file.ifPresent(found -> copies.put(hash, new Copy(new WeakReference<>(found), current)));
+        return file;
+    }
+
+    private static HttpBody body(Picture.Content content) {
+        return HttpBody.newBuilder()
+                .setContentType(content.mediaType())
+                .setData(ByteString.copyFrom(content.bytes()))
+                .build();
+    }
+}

@@ -1,0 +1,129 @@
+package dlsms.feature.seats;
+
+import com.google.protobuf.Message;
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Slot;
+import dlsms.integration.language.LanguageTags;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.CreateSeatRequest;
+import dlsms.wire.v1.SeatClosing;
+import dlsms.wire.v1.SeatPosition;
+import dlsms.wire.v1.UpdateAreaRequest;
+import dlsms.wire.v1.UpdateBranchRequest;
+import dlsms.wire.v1.UpdateSeatRequest;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Converts API requests to changes of branches, areas and seats. */
+final class SeatChangeProtos {
+
+    private SeatChangeProtos() {}
+
+    static PlaceDetails.Change change(UpdateBranchRequest request) {
+        return new PlaceDetails.Change(
+                        request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
+                        Optional.empty(),
+                        request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
+                        Optional.empty())
+                .with(localNames(request, request.getNamesMap()));
+    }
+
+    static PlaceDetails.Change change(UpdateAreaRequest request) {
+        return new PlaceDetails.Change(
+                        request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
+                        request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
+                        request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
+                        request.hasPlan() ? Optional.of(FloorPlanProtos.plan(request.getPlan())) : Optional.empty())
+                .with(localNames(request, request.getNamesMap()));
+    }
+
+    /** Reads and trims the translated names, so that a blank name counts as empty. */
+    private static SortedMap<String, String> localNames(Message request, Map<String, String> byTag) {
+        SortedMap<String, String> names =
+                PlaceNameField.merge(NamedFieldCodec.read(PlaceNameField.values(), request), Map.of());
+        byTag.forEach((tag, name) -> names.put(LanguageTags.normalize(tag).orElse(tag), name));
+        names.replaceAll((language, name) -> name.strip());
+        return names;
+    }
+
+    static Result<SeatChange> change(UpdateSeatRequest request) {
+        return closure(request)
+                .map(closing -> new SeatChange(
+                        request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
+                        request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
+                        request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
+                        request.hasClosed() ? Optional.of(request.getClosed()) : Optional.empty(),
+                        features(request),
+                        NamedFieldCodec.readQuantities(request),
+                        closing,
+                        position(request.hasPosition(), request.getPosition()),
+                        request.hasRetired() ? Optional.of(request.getRetired()) : Optional.empty(),
+                        request.hasArea() ? Optional.of(request.getArea()) : Optional.empty(),
+                        NamedFieldCodec.read(SeatText.values(), request)));
+    }
+
+    /** Returns the attributes of a new seat that the AddSeat command has no fields for. */
+    static SeatChange details(CreateSeatRequest request) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        request.getFeaturesList().stream()
+                .flatMap(name -> SeatFeature.of(name).stream())
+                .forEach(feature -> features.put(feature, true));
+        return new SeatChange(
+                Optional.of(request.getLabel()).filter(label -> !label.isEmpty()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                features,
+                NamedFieldCodec.readQuantities(request),
+                Optional.empty(),
+                position(request.hasPosition(), request.getPosition()),
+                Optional.empty(),
+                Optional.empty(),
+                NamedFieldCodec.read(SeatText.values(), request));
+    }
+
+    private static Optional<SeatDetails.Position> position(boolean isGiven, SeatPosition position) {
+        return isGiven ? Optional.of(new SeatDetails.Position(position.getX(), position.getY())) : Optional.empty();
+    }
+
+    private static SortedMap<SeatFeature, Boolean> features(UpdateSeatRequest request) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        for (SeatFeature feature : SeatFeature.values()) {
+            var field = UpdateSeatRequest.getDescriptor().findFieldByName(feature.field());
+            if (request.hasField(field)) {
+                features.put(feature, (Boolean) request.getField(field));
+            }
+        }
+        return features;
+    }
+
+    private static Result<Optional<SeatDetails.Closure>> closure(UpdateSeatRequest request) {
+        if (request.hasRemoveClosingTime()) {
+            return removal(request).map(Optional::of);
+        }
+        SeatClosing closing = request.getClosing();
+        if (!request.hasClosing()) {
+            return Result.ok(Optional.empty());
+        }
+        Result<Slot> slot = closing.hasStartTime() || closing.hasEndTime()
+                ? Convert.orderedSlot(closing.getStartTime(), closing.getEndTime())
+                : Result.ok(SeatDetails.Closure.NONE.slot());
+        return slot.map(when -> Optional.of(new SeatDetails.Closure(when, closing.getReason())));
+    }
+
+    private static Result<SeatDetails.Closure> removal(UpdateSeatRequest request) {
+        return request.hasClosing()
+                ? Convert.badValue("remove_closing_time", "remove_closing_time can't be combined with closing")
+                : Convert.instant("remove_closing_time", request.getRemoveClosingTime())
+                        .map(SeatDetails.Closure::removalOf);
+    }
+}

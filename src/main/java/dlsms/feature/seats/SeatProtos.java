@@ -1,0 +1,142 @@
+package dlsms.feature.seats;
+
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceNameField;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatDetails;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.Area;
+import dlsms.wire.v1.Availability;
+import dlsms.wire.v1.Branch;
+import dlsms.wire.v1.Seat;
+import dlsms.wire.v1.SeatClosing;
+import dlsms.wire.v1.SeatPosition;
+import dlsms.wire.v1.SeatProblem;
+import dlsms.wire.v1.Taken;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Converts seats, areas and branches to API messages. The id of a branch or an area is its original name. */
+public final class SeatProtos {
+
+    static final String POWER = dlsms.core.model.Seat.POWER;
+    static final String MONITOR = dlsms.core.model.Seat.MONITOR;
+
+    private SeatProtos() {}
+
+    static Seat seat(Seats.SeatView view) {
+        dlsms.core.model.Seat seat = view.seat();
+        SeatTimes times = view.times().orElseThrow();
+        var message = Seat.newBuilder()
+                .setId(seat.id().value())
+                .setBranch(seat.branch())
+                .setArea(seat.area())
+                .setLabel(seat.label())
+                .addAllFeatures(seat.features())
+                .setState(state(view))
+                .setLent(view.status() == Seats.Status.LENT)
+                .setAvailable(view.available())
+                .setRetired(seat.details().retired());
+        times.currentOrNext(seat.details().closings()).map(SeatProtos::closing).ifPresent(message::setClosing);
+        seat.details().closings().forEach(each -> message.addClosings(closing(each)));
+        seat.details()
+                .position()
+                .ifPresent(position -> message.setPosition(
+                        SeatPosition.newBuilder().setX(position.x()).setY(position.y())));
+        seat.details()
+                .report()
+                .ifPresent(report -> message.getReportBuilder()
+                        .setKind(SeatProblem.Kind.valueOf(report.kind().name()))
+                        .setCreateTime(Convert.timestamp(report.period().start()))
+                        .setEndTime(Convert.timestamp(report.period().end())));
+        if (!seat.details().picture().isEmpty()) {
+            message.setPicture(PictureApi.message(seat.details().picture()));
+        }
+        NamedFieldCodec.writeQuantities(seat.details(), message);
+        NamedFieldCodec.write(seat.details().texts(), message);
+        if (view.available()) {
+            times.freeUntil().map(Convert::timestamp).ifPresent(message::setAvailableUntil);
+        }
+        times.taken().forEach(taken -> message.addTaken(taken(taken)));
+        seat.details()
+                .lent()
+                .forEach(slot -> message.addLentPeriods(taken(new SeatTimes.TakenPeriod(slot, SeatTimes.Reason.LENT))));
+        times.moreTakenFrom().map(Convert::timestamp).ifPresent(message::setMoreTakenFrom);
+        return message.build();
+    }
+
+    private static Seat.State state(Seats.SeatView view) {
+        return switch (view.status()) {
+            case MAINTENANCE, LENT -> Seat.State.CLOSED;
+            case OCCUPIED -> Seat.State.OCCUPIED;
+            case AVAILABLE -> view.times().orElseThrow().isHeld() ? Seat.State.RESERVED : Seat.State.FREE;
+        };
+    }
+
+    private static SeatClosing closing(SeatDetails.Closure closing) {
+        return SeatClosing.newBuilder()
+                .setStartTime(Convert.timestamp(closing.slot().start()))
+                .setEndTime(Convert.timestamp(closing.slot().end()))
+                .setReason(closing.reason())
+                .build();
+    }
+
+    static Taken taken(SeatTimes.TakenPeriod taken) {
+        return Taken.newBuilder()
+                .setStartTime(Convert.timestamp(taken.slot().start()))
+                .setEndTime(Convert.timestamp(taken.slot().end()))
+                .setCheckedIn(taken.reason() == SeatTimes.Reason.PRESENT)
+                .setOffered(taken.reason() == SeatTimes.Reason.OFFERED)
+                .setClosed(taken.reason() == SeatTimes.Reason.CLOSED || taken.reason() == SeatTimes.Reason.LENT)
+                .setLent(taken.reason() == SeatTimes.Reason.LENT)
+                .build();
+    }
+
+    static Availability availability(Seats.WindowAvailability plan) {
+        var message =
+                Availability.newBuilder().setSeatId(plan.seat().id().value()).setAvailable(plan.available());
+        Stream.concat(plan.conflicts().stream().map(SeatTimes.TakenPeriod::of), plan.blocked().stream())
+                .sorted(Comparator.comparing(each -> each.slot().start()))
+                .forEach(each -> message.addConflicts(taken(each)));
+        plan.nextFree().map(Convert::timestamp).ifPresent(message::setNextStartTime);
+        return message.build();
+    }
+
+    public static Branch branch(Seats.Branch branch, Map<Scope, PlaceDetails> details) {
+        var message = Branch.newBuilder()
+                .setId(branch.name())
+                .setName(branch.name())
+                .setSeatCount(branch.seats())
+                .putFeatureCounts(POWER, branch.withPower())
+                .putFeatureCounts(MONITOR, branch.withMonitor());
+        Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(known -> {
+            message.setName(known.displayName()).setContact(known.contact());
+            message.putAllNames(known.translatedNames());
+            NamedFieldCodec.write(PlaceNameField.namesWithField(known.translatedNames()), message);
+        });
+        return message.build();
+    }
+
+    public static Area area(Scope area, long seats, Map<Scope, PlaceDetails> details) {
+        var message = Area.newBuilder()
+                .setId(area.area())
+                .setName(area.area())
+                .setBranch(area.branch())
+                .setSeatCount((int) seats);
+        Optional.ofNullable(details.get(area)).ifPresent(known -> {
+            message.setName(known.displayName()).setFloor(known.floor()).setContact(known.contact());
+            message.putAllNames(known.translatedNames());
+            NamedFieldCodec.write(PlaceNameField.namesWithField(known.translatedNames()), message);
+            if (!known.picture().isEmpty()) {
+                message.setPicture(PictureApi.message(known.picture()));
+            }
+            if (!known.plan().isEmpty()) {
+                message.setPlan(FloorPlanProtos.message(known.plan()));
+            }
+        });
+        return message.build();
+    }
+}

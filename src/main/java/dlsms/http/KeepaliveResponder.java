@@ -1,0 +1,86 @@
+package dlsms.http;
+
+import com.google.protobuf.Message;
+import dlsms.service.grpc.DirectCalls;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A unary response that may take up to an hour. Sends spaces as keepalives until the message is ready, because proxies,
+ * phones and this server close idle connections. The first space commits the response to a success status; if the call
+ * fails after that, the response is aborted.
+ */
+final class KeepaliveResponder implements DirectCalls.Responder {
+
+    private final RoutingContext context;
+    private final Context eventLoop;
+    private final DirectCalls.Responder delegate;
+    private final Function<Message, Optional<ResponseBody>> encode;
+    private final long timer;
+    private volatile Optional<Message> message = Optional.empty();
+
+    /**
+     * Must be called on the event loop.
+     *
+     * @param delegate sends the response if the call ends before the first space is sent
+     * @param encode returns empty if the client could not read the message, which aborts the response too
+     */
+    KeepaliveResponder(
+            RoutingContext context,
+            Context eventLoop,
+            DirectCalls.Responder delegate,
+            Function<Message, Optional<ResponseBody>> encode,
+            long intervalMillis) {
+        this.context = context;
+        this.eventLoop = eventLoop;
+        this.delegate = delegate;
+        this.encode = encode;
+        this.timer = context.vertx().setPeriodic(intervalMillis, now -> sendSpace());
+    }
+
+    private void sendSpace() {
+        HttpServerResponse response = context.response();
+        if (response.ended() || response.closed()) {
+            context.vertx().cancelTimer(timer);
+            return;
+        }
+        if (!response.headWritten()) {
+            Responses.beginChunked(response, Responses.JSON);
+        }
+        response.write(" ");
+    }
+
+    @Override
+    public boolean isReady() {
+        return delegate.isReady();
+    }
+
+    @Override
+    public void send(Message result) {
+        message = Optional.of(result);
+        delegate.send(result);
+    }
+
+    @Override
+    public void end(DirectCalls.Completion end) {
+        eventLoop.runOnContext(nothing -> {
+            context.vertx().cancelTimer(timer);
+            HttpServerResponse response = context.response();
+            if (!response.headWritten()) {
+                delegate.end(end);
+            } else if (end.problem().isPresent()) {
+                response.reset();
+            } else if (!response.closed()) {
+                // The message may be too large to encode on the event loop.
+                Thread.startVirtualThread(() -> {
+                    Optional<Buffer> json = encode.apply(message.orElseThrow()).map(ResponseBody::plain);
+                    eventLoop.runOnContext(encoded -> json.ifPresentOrElse(response::end, response::reset));
+                });
+            }
+        });
+    }
+}

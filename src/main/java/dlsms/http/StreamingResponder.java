@@ -1,0 +1,138 @@
+package dlsms.http;
+
+import com.google.api.HttpBody;
+import com.google.protobuf.Message;
+import dlsms.service.grpc.DirectCalls;
+import dlsms.service.grpc.IdentityCache;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A streamed response: either server-sent events or the bytes of a file. */
+final class StreamingResponder implements DirectCalls.Responder {
+
+    /** The keepalive interval. Proxies and phones close connections that are idle for 30 seconds or more. */
+    static final long KEEPALIVE_INTERVAL_MILLIS = 15_000;
+
+    private final RoutingContext context;
+    private final HttpServerResponse response;
+    private final Context eventLoop;
+    private final IdentityCache<Message, StreamEvent> events;
+    private final boolean compress;
+    private final AtomicInteger queuedMessages = new AtomicInteger();
+
+    /** True if {@link #isReady} returned false, so the sender must be notified when it can continue. */
+    private volatile boolean isSenderWaiting;
+
+    private Optional<DirectCalls.Call> call = Optional.empty();
+    private long keepaliveTimer;
+
+    StreamingResponder(RoutingContext context, Context eventLoop, IdentityCache<Message, StreamEvent> events) {
+        this.context = context;
+        this.response = context.response();
+        this.eventLoop = eventLoop;
+        this.events = events;
+        this.compress = Responses.acceptsGzip(context);
+    }
+
+    /** Attaches the call that produces this response. Must be called on the event loop. */
+    void attach(DirectCalls.Call startedCall) {
+        call = Optional.of(startedCall);
+        response.drainHandler(nothing -> startedCall.onReady());
+        response.closeHandler(closed -> {
+            context.vertx().cancelTimer(keepaliveTimer);
+            startedCall.cancel();
+        });
+    }
+
+    @Override
+    public boolean isReady() {
+        if (hasCapacity()) {
+            return true;
+        }
+        isSenderWaiting = true;
+        return hasCapacity(); // the queue may have drained just before the flag was set
+    }
+
+    // Returns whether another message can be sent. Also counts the messages that are still queued for the event loop,
+    // which the response's write queue doesn't include yet.
+    private boolean hasCapacity() {
+        return queuedMessages.get() == 0 && !response.writeQueueFull();
+    }
+
+    @Override
+    public void send(Message message) {
+        queuedMessages.incrementAndGet();
+        if (message instanceof HttpBody body) {
+            Buffer data = Buffer.buffer(body.getData().toByteArray());
+            eventLoop.runOnContext(nothing -> write(data, body.getContentType()));
+        } else {
+            StreamEvent.Encoding event = events.get(message).encoding(compress);
+            eventLoop.runOnContext(nothing -> write(
+                    response.headWritten() ? event.withoutPreamble() : event.withPreamble(), "text/event-stream"));
+        }
+    }
+
+    private void write(Buffer data, String type) {
+        if (response.ended() || response.closed()) {
+            return;
+        }
+        if (!response.headWritten()) {
+            begin(type);
+        }
+        response.write(data);
+        queuedMessages.decrementAndGet();
+        if (isSenderWaiting && hasCapacity()) {
+            isSenderWaiting = false;
+            call.ifPresent(DirectCalls.Call::onReady);
+        }
+    }
+
+    private void begin(String type) {
+        Responses.beginChunked(response, type);
+        if (!type.equals("text/event-stream")) {
+            response.putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
+            return;
+        }
+        if (compress) {
+            response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+        }
+        keepaliveTimer = context.vertx().setPeriodic(KEEPALIVE_INTERVAL_MILLIS, timer -> {
+            if (!response.writeQueueFull()) {
+                response.write(StreamEvent.KEEPALIVE.encoding(compress).withoutPreamble());
+            }
+        });
+    }
+
+    @Override
+    public void end(DirectCalls.Completion end) {
+        eventLoop.runOnContext(nothing -> {
+            context.vertx().cancelTimer(keepaliveTimer);
+            if (response.ended() || response.closed()) {
+                return;
+            }
+            if (response.headWritten()) {
+                finish(end);
+            } else if (end.problem().isPresent()) {
+                Responses.sendProblem(context, end.problem().get());
+            } else {
+                response.end();
+            }
+        });
+    }
+
+    // Ends the stream. Aborts a failed file download, so that the file doesn't look complete. An event stream ends
+    // normally, because its clients reconnect automatically.
+    private void finish(DirectCalls.Completion end) {
+        boolean isFile = !"text/event-stream".equals(response.headers().get(HttpHeaders.CONTENT_TYPE));
+        if (isFile && end.problem().isPresent()) {
+            response.reset();
+        } else {
+            response.end();
+        }
+    }
+}

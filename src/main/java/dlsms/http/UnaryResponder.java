@@ -1,0 +1,156 @@
+package dlsms.http;
+
+import com.google.api.HttpBody;
+import com.google.protobuf.Message;
+import dlsms.service.grpc.DirectCalls;
+import dlsms.service.grpc.IdentityCache;
+import dlsms.wire.v1.Session;
+import io.vertx.core.Context;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A response that consists of a single message. */
+final class UnaryResponder implements DirectCalls.Responder {
+
+    /**
+     * The maximum size of a message that is encoded on the event loop. Larger messages are encoded on another thread to
+     * avoid blocking the loop, and all callers share the result.
+     */
+    private static final int INLINE_ENCODING_BYTES_MAX = 16 << 10;
+
+    private static final String JSON = "application/json";
+    private static final String CLIENT_TOO_OLD_MESSAGE =
+            "The call succeeded, but this client can't read the response: generate it again from /v1/openapi.json";
+
+    private final RoutingContext context;
+    private final Context eventLoop;
+    private final IdentityCache<Message, Optional<ResponseBody>> cache;
+    private final Function<Message, Optional<ResponseBody>> encode;
+    private final int status;
+    private final boolean isCacheable;
+    private Optional<Message> message = Optional.empty();
+
+    /**
+     * @param cache encodes and caches large messages
+     * @param encode encodes small messages; returns empty if the client could not read the message
+     * @param status the HTTP status of a successful response
+     * @param isCacheable whether browsers may keep the response, because it contains no personal data
+     */
+    UnaryResponder(
+            RoutingContext context,
+            Context eventLoop,
+            IdentityCache<Message, Optional<ResponseBody>> cache,
+            Function<Message, Optional<ResponseBody>> encode,
+            int status,
+            boolean isCacheable) {
+        this.context = context;
+        this.eventLoop = eventLoop;
+        this.cache = cache;
+        this.encode = encode;
+        this.status = status;
+        this.isCacheable = isCacheable;
+    }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public void send(Message result) {
+        message = Optional.of(result);
+    }
+
+    @Override
+    public void end(DirectCalls.Completion end) {
+        if (message.isPresent()
+                && !(message.get() instanceof HttpBody)
+                && message.get().getSerializedSize() > INLINE_ENCODING_BYTES_MAX) {
+            // The response to a POST is for one caller, and the cache would keep it in memory.
+            boolean isShared = context.request().method() != HttpMethod.POST;
+            Thread.startVirtualThread(() -> {
+                Optional<ResponseBody> encoded = isShared ? cache.get(message.get()) : encode.apply(message.get());
+                encoded.ifPresent(ResponseBody::precompute);
+                eventLoop.runOnContext(nothing -> respond(end, encoded));
+            });
+        } else {
+            eventLoop.runOnContext(nothing -> respond(end));
+        }
+    }
+
+    /** A download lasts until the caller has read it. Pictures are exempt, because their callers share one copy. */
+    @Override
+    public void whenSent(Runnable action) {
+        if (message.isPresent() && message.get() instanceof HttpBody file && !Responses.isPicture(file)) {
+            eventLoop.runOnContext(nothing -> {
+                if (context.response().ended() || context.response().closed()) {
+                    action.run();
+                } else {
+                    context.addEndHandler(over -> action.run());
+                }
+            });
+        } else {
+            action.run();
+        }
+    }
+
+    private void respond(DirectCalls.Completion end) {
+        if (end.problem().isPresent()) {
+            setHeaders(end);
+            Responses.sendProblem(context, end.problem().get());
+        } else if (message.orElseThrow() instanceof HttpBody file) {
+            setHeaders(end);
+            Responses.sendFile(context, file);
+        } else {
+            Message result = message.orElseThrow();
+            respond(
+                    end,
+                    encode.apply(
+                            result instanceof Session session
+                                    ? SessionCookie.moveTokenToCookie(context, session)
+                                    : result));
+        }
+    }
+
+    private void respond(DirectCalls.Completion end, Optional<ResponseBody> encoded) {
+        setHeaders(end);
+        if (context.response().ended() || context.response().closed()) {
+            return; // the caller has disconnected
+        }
+        encoded.ifPresentOrElse(
+                this::sendSuccess, () -> Responses.sendProblem(context, 406, "CLIENT_TOO_OLD", CLIENT_TOO_OLD_MESSAGE));
+    }
+
+    private void sendSuccess(ResponseBody encoded) {
+        boolean isRead = context.request().method() == HttpMethod.GET
+                || context.request().method() == HttpMethod.HEAD;
+        if (isRead) {
+            boolean isPublic = context.request().path().equals(CorsPolicy.FREE_SEATS_PATH);
+            if (isPublic) { // a shared cache must keep the responses for old clients apart
+                context.response().headers().add(HttpHeaders.VARY, "User-Agent");
+            }
+            Responses.sendCacheable(
+                    context,
+                    JSON,
+                    encoded,
+                    isPublic ? "public, max-age=10" : isCacheable ? "private, no-cache" : "no-store");
+        } else {
+            context.response().putHeader("Cache-Control", "no-store");
+            Responses.send(context, status, JSON, encoded);
+        }
+    }
+
+    private void setHeaders(DirectCalls.Completion end) {
+        HttpServerResponse response = context.response();
+        if (!end.index().isEmpty()) {
+            response.putHeader("X-Dlsms-Index", end.index());
+        }
+        if (end.replayed()) {
+            response.putHeader("Idempotency-Replayed", "true");
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dlsms.http.signin;
+
+import dlsms.http.RemoteAddress;
+import dlsms.integration.auth.OidcAuthenticator.Refused;
+import dlsms.integration.auth.Person;
+import dlsms.integration.auth.SignInProxy;
+import dlsms.service.Sessions;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Signs in users who have been authenticated by a reverse proxy in front of the nodes, and signs them out there.
+ *
+ * <p>A SAML module can end the identity provider's session only while it has a session of its own, which it loses after
+ * a timeout, a restart or many other sign-ins. So a sign-out first visits a path that requires authentication, where
+ * the module gets a new session from the provider if necessary.
+ */
+final class ProxySignIn {
+
+    private static final String SIGN_OUT_PATH = SignInProxy.SIGN_IN_PATH + "/out";
+
+    private final SignInProxy proxy;
+    private final BrowserSignIn signIn;
+    private final Sessions sessions;
+    private final ServiceSignOut signOut;
+
+    ProxySignIn(SignInProxy proxy, BrowserSignIn signIn, Sessions sessions) {
+        this.proxy = proxy;
+        this.signIn = signIn;
+        this.sessions = sessions;
+        this.signOut = new ServiceSignOut(SignInCookie.PROXY, this::beginSignOut);
+    }
+
+    void addTo(Router router) {
+        router.get(SignInProxy.SIGN_IN_PATH).handler(this::handleSignIn);
+        router.get(SIGN_OUT_PATH).handler(context -> finishSignOut(context, SignInRoutes.targetPage(context)));
+        signOut.addTo(router);
+    }
+
+    private void handleSignIn(RoutingContext context) {
+        String page = SignInRoutes.targetPage(context);
+        if (SignInCookie.LEAVING.isSet(context)) {
+            // A page of the provider interrupted the sign-out, so this may still be the previous user's session.
+            finishSignOut(context, SignInProxy.SIGN_IN_PATH + SignInRoutes.forwardedQuery(context));
+        } else if (!SignInAttemptCookies.isKiosk(page)) {
+            signOut.markSignedIn(context, signIn.sessionLifetime(context, page));
+            signIn(context, page, BrowserSignIn.Redirect.TO_PAGE);
+        } else if (proxy.signOutUrl().isPresent()) {
+            SignInCookie.LEFT.set(context);
+            signIn(context, page, (session, address) -> signOutUrl(address));
+        } else {
+            String reason =
+                    "the form in the hall needs --sso-sign-out, or the next person would be signed in as this one";
+            BrowserSignIn.refuse(context, page, reason);
+        }
+    }
+
+    private void signIn(RoutingContext context, String page, BrowserSignIn.Redirect next) {
+        try {
+            Person person = proxy.authenticate(
+                    RemoteAddress.of(context.request()).getAddress(),
+                    context.request().headers()::getAll);
+            signIn.signIn(context, person, page, next);
+        } catch (Refused e) {
+            BrowserSignIn.refuse(context, page, e.getMessage(), next);
+        }
+    }
+
+    private String beginSignOut(RoutingContext context, String page) {
+        // Below level 3, the next request may reach a node of an earlier release, which lacks the route.
+        if (proxy.signOutUrl().isEmpty() || !sessions.hasProxySignOutRoute()) {
+            return signOutUrl(page);
+        }
+        SignInCookie.LEAVING.set(context);
+        return SIGN_OUT_PATH + SignInRoutes.forwardedQuery(context);
+    }
+
+    private void finishSignOut(RoutingContext context, String returnTo) {
+        SignInCookie.LEAVING.delete(context);
+        BrowserSignIn.redirect(context, signOutUrl(returnTo));
+    }
+
+    private String signOutUrl(String returnTo) {
+        return proxy.signOutUrl()
+                .map(address -> address + URLEncoder.encode(returnTo, StandardCharsets.UTF_8))
+                .orElse(returnTo);
+    }
+}

@@ -1,0 +1,123 @@
+package dlsms.http.signin;
+
+import dlsms.http.Responses;
+import dlsms.integration.auth.OidcAuthenticator;
+import dlsms.integration.auth.OidcAuthenticator.SignInAttempt;
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The cookies that track sign-in attempts ("visits") at the university's account service. Each visit has its own
+ * cookie, because users open several tabs. A visit's {@code state} ends with the page on which it began, so the page is
+ * known even without the cookie.
+ */
+final class SignInAttemptCookies {
+
+    /** The allowed redirect targets. Only pages of this site match, to prevent open redirects. */
+    private static final Pattern ALLOWED_PAGES = Pattern.compile("/(staff|hall\\?kiosk|s/[0-9]{1,10})?");
+
+    /** The cookie of the latest sign-in attempt. Nodes of earlier releases read only this cookie. */
+    private static final String LATEST_COOKIE = "dlsms_visit";
+
+    private static final String COOKIE_PREFIX = LATEST_COOKIE + "_";
+    private static final Pattern STATE_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+    /** The beginning of a visit's {@code state} if the user wants to stay signed in. */
+    private static final String STAY_SIGNED_IN_PREFIX = "stay-signed-in_";
+
+    /** The cookie lifetime. Users may need a while to find their second factor. */
+    private static final long LIFETIME_SECONDS = 3_600;
+
+    /** The maximum number of sign-in cookies. Browsers send all of them with each request. */
+    private static final int ATTEMPTS_MAX = 10;
+
+    private SignInAttemptCookies() {}
+
+    /** Returns the requested page if it is an allowed redirect target, otherwise the start page. */
+    static String safePage(String requested) {
+        return Optional.ofNullable(requested)
+                .filter(page -> ALLOWED_PAGES.matcher(page).matches())
+                .orElse("/");
+    }
+
+    /** Returns whether the page runs in a shared browser, such as the kiosk in the hall. */
+    static boolean isKiosk(String page) {
+        return page.startsWith("/hall");
+    }
+
+    /**
+     * Returns whether the user wants to stay signed in. The first request of a sign-in has the parameter {@code stay},
+     * and the {@code state} carries it through the university's service.
+     */
+    static boolean wantsToStaySignedIn(RoutingContext context, String page) {
+        String state = context.request().getParam("state");
+        return !isKiosk(page)
+                && (state == null
+                        ? context.request().getParam("stay") != null
+                        : state.startsWith(STAY_SIGNED_IN_PREFIX));
+    }
+
+    /** Returns the page on which the sign-in with this {@code state} began. */
+    static String pageOf(String state) {
+        return state == null || state.indexOf('/') < 0 ? "/" : safePage(state.substring(state.indexOf('/')));
+    }
+
+    /** Starts a sign-in attempt and stores it in the browser's cookies. */
+    static SignInAttempt begin(RoutingContext context, String page) {
+        var fresh = SignInAttempt.create();
+        String id = (wantsToStaySignedIn(context, page) ? STAY_SIGNED_IN_PREFIX : "") + fresh.state();
+        var visit = new SignInAttempt(id + page, fresh.nonce(), fresh.codeVerifier());
+        List<String> others = context.request().cookies().stream()
+                .map(Cookie::getName)
+                .filter(name -> name.startsWith(COOKIE_PREFIX))
+                .toList();
+        others.stream().limit(Math.max(0, others.size() - ATTEMPTS_MAX + 1)).forEach(name -> set(context, name, "", 0));
+        String cookieValue = String.join("~", visit.state(), visit.nonce(), visit.codeVerifier(), page);
+        set(context, LATEST_COOKIE, cookieValue, LIFETIME_SECONDS);
+        set(context, COOKIE_PREFIX + id, cookieValue, LIFETIME_SECONDS);
+        return visit;
+    }
+
+    /**
+     * Returns the sign-in attempt with this {@code state} and deletes its cookies. Returns empty if this browser has no
+     * such cookie.
+     */
+    static Optional<SignInAttempt> take(RoutingContext context, String state) {
+        if (state == null) {
+            return Optional.empty();
+        }
+        String attemptCookie = COOKIE_PREFIX + state.split("/", 2)[0];
+        List<String> names = STATE_PATTERN.matcher(state.split("/", 2)[0]).matches()
+                ? List.of(LATEST_COOKIE, attemptCookie)
+                : List.of(LATEST_COOKIE);
+        Optional<SignInAttempt> visit = Optional.empty();
+        for (String name : names) {
+            String[] cookieValue = value(context.request(), name).split("~");
+            if (cookieValue.length == 4 && cookieValue[0].equals(state)) {
+                visit = Optional.of(new SignInAttempt(cookieValue[0], cookieValue[1], cookieValue[2]));
+                set(context, name, "", 0); // an authorization code can be used only once
+            }
+        }
+        return visit;
+    }
+
+    private static String value(HttpServerRequest request, String name) {
+        return Optional.ofNullable(request.getCookie(name))
+                .map(Cookie::getValue)
+                .orElse("");
+    }
+
+    /** Sets a cookie with SameSite=Lax, because the browser must send it when it returns from another site. */
+    private static void set(RoutingContext context, String name, String text, long seconds) {
+        context.response()
+                .addCookie(Responses.cookie(context, name, text)
+                        .setPath(OidcAuthenticator.SIGN_IN_PATH)
+                        .setMaxAge(seconds)
+                        .setSameSite(CookieSameSite.LAX));
+    }
+}

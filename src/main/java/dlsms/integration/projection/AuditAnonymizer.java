@@ -1,0 +1,141 @@
+package dlsms.integration.projection;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.model.NameRetentionEvent;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Anonymizes audit log rows older than {@code keep_names_days}, and deletes equally old notifications. The events
+ * remain, as do the names of staff who changed seats, rules and settings. Confined to one thread and one transaction.
+ */
+final class AuditAnonymizer {
+
+    private static final int BATCH_ROWS_MAX = 2_000;
+
+    /** Updates all clusters, so that a restored cluster also anonymizes the rows of its predecessors. */
+    private static final String ADVANCE_CUTOFF =
+            "UPDATE projection.clusters SET names_dropped_before = greatest(names_dropped_before, :before)";
+
+    private static final String SELECT_CLUSTERS = """
+            SELECT number, nameless_index FROM projection.clusters WHERE names_dropped_before IS NOT NULL
+            ORDER BY number FOR NO KEY UPDATE""";
+    /**
+     * Selects the next rows and whether they have expired. Skips gap rows, whose time stamp is only the detection time.
+     */
+    private static final String SELECT_NEXT_BATCH = """
+            SELECT log_index, at < (SELECT names_dropped_before FROM projection.clusters WHERE number = :cluster)
+            FROM projection.audit_log WHERE cluster = :cluster AND log_index > :after AND event <> 'Gap'
+            ORDER BY log_index LIMIT :rows""";
+
+    private static final String RANGE_CONDITION =
+            " cluster = :cluster AND log_index > :after AND log_index <= :through ";
+    /** Matches the rows of log entries that changed an account, or a record that belongs to a user. */
+    private static final String PERSONAL_ROWS_CONDITION = RANGE_CONDITION
+            + "AND log_index IN (SELECT log_index FROM projection.audit_log WHERE" + RANGE_CONDITION + """
+            AND (jsonb_exists(coalesce(after, before), 'user_id')
+                OR jsonb_exists(coalesce(after, before), 'staff')))""";
+
+    private static final String SELECT_SEALED = "SELECT number, seal, " + AuditSealer.COLUMNS
+            + " FROM projection.audit_log WHERE number IS NOT NULL AND" + PERSONAL_ROWS_CONDITION;
+    /** Removes the personal data. Account records, recognized by their "staff" field, are emptied completely. */
+    private static final String ANONYMIZE_ROWS = """
+            UPDATE projection.audit_log SET actor_user_id = 0, actor = '', reason = '',
+                before = CASE WHEN jsonb_exists(before, 'staff') THEN '{}' ELSE before - '{user_id,party}'::text[] END,
+                after = CASE WHEN jsonb_exists(after, 'staff') THEN '{}' ELSE after - '{user_id,party}'::text[] END
+            WHERE""" + PERSONAL_ROWS_CONDITION;
+
+    private static final String DELETE_NOTIFICATIONS = "DELETE FROM projection.notifications WHERE" + RANGE_CONDITION;
+    private static final String UPDATE_PROGRESS = "UPDATE projection.clusters SET nameless_index = :through "
+            + "WHERE number = :cluster AND nameless_index = :after";
+
+    private final Handle handle;
+    private final int ownCluster;
+    private final Optional<AuditSealer> seal;
+
+    /** @param seal this cluster's seal. The seals of earlier clusters are never checked */
+    AuditAnonymizer(Handle handle, int ownCluster, Optional<AuditSealer> seal) {
+        this.handle = handle;
+        this.ownCluster = ownCluster;
+        this.seal = seal;
+    }
+
+    private record Progress(int cluster, long after) {}
+
+    private record Row(long index, boolean isExpired) {}
+
+    /** Returns the latest name-deletion cutoff in these entries, if any. */
+    static Optional<Instant> latestCutoff(List<OutboxEntry> entries) {
+        return entries.stream()
+                .flatMap(entry -> entry.events().stream())
+                .flatMap(event -> event instanceof NameRetentionEvent.NamesDropped dropped
+                        ? Stream.of(dropped.before())
+                        : Stream.empty())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Records that rows from before that moment must be anonymized. */
+    static void advanceCutoff(Handle handle, Instant before) {
+        handle.createUpdate(ADVANCE_CUTOFF)
+                .bind("before", SqlValues.toTimestamp(before))
+                .execute();
+    }
+
+    /** Returns the log index up to which a cluster's rows have been anonymized. */
+    static long anonymizedIndex(Handle handle, int cluster) {
+        return handle.createQuery("SELECT nameless_index FROM projection.clusters WHERE number = :cluster")
+                .bind("cluster", cluster)
+                .mapTo(Long.class)
+                .one();
+    }
+
+    /** Anonymizes the next batch of expired rows, and returns whether there were any. */
+    boolean anonymizeBatch() {
+        List<Progress> clusters = handle.createQuery(SELECT_CLUSTERS)
+                .map((row, context) -> new Progress(row.getInt(1), row.getLong(2)))
+                .list();
+        for (Progress progress : clusters) {
+            Optional<Long> through = lastExpiredIndex(progress);
+            if (through.isPresent()) {
+                anonymize(progress, through.get());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<Long> lastExpiredIndex(Progress progress) {
+        return handle
+                .createQuery(SELECT_NEXT_BATCH)
+                .bind("cluster", progress.cluster())
+                .bind("after", progress.after())
+                .bind("rows", BATCH_ROWS_MAX)
+                .map((row, context) -> new Row(row.getLong(1), row.getBoolean(2)))
+                .list()
+                .stream()
+                .takeWhile(Row::isExpired)
+                .map(Row::index)
+                .max(Comparator.naturalOrder());
+    }
+
+    // Anonymizes a range of rows. A row that was tampered with gets no new seal, so the tampering stays detectable.
+    private void anonymize(Progress progress, long through) {
+        Map<String, Number> range =
+                Map.of("cluster", progress.cluster(), "after", progress.after(), "through", through);
+        Optional<AuditSealWriter> seals = progress.cluster() == ownCluster
+                ? seal.map(sealer -> new AuditSealWriter(handle, ownCluster, sealer))
+                : Optional.empty();
+        List<Long> intact = seals.map(sealer ->
+                        sealer.intactRows(handle.createQuery(SELECT_SEALED).bindMap(range)))
+                .orElse(List.of());
+        for (String sql : List.of(ANONYMIZE_ROWS, DELETE_NOTIFICATIONS, UPDATE_PROGRESS)) {
+            handle.createUpdate(sql).bindMap(range).execute();
+        }
+        seals.ifPresent(sealer -> sealer.reseal(intact));
+    }
+}

@@ -1,0 +1,117 @@
+package dlsms.integration.projection;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jdbi.v3.core.statement.Query;
+
+/** Numbers and seals the rows of one cluster's audit log. Confined to one thread and one transaction. */
+final class AuditSealWriter {
+
+    private static final String SELECT_EXISTING = """
+            SELECT log_index, ordinal FROM projection.audit_log
+            WHERE cluster = :cluster AND log_index BETWEEN :first AND :last""";
+
+    private static final String SELECT_LAST_NUMBER =
+            "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
+
+    /** Selects all rows caused by the given users, and all rows from log entries that concern them. */
+    private static final String SELECT_BY_USERS = "SELECT number, seal, " + AuditSealer.COLUMNS + """
+             FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
+                actor_user_id = ANY(:users) OR log_index IN (
+                    SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND (
+                        (after->>'user_id')::integer = ANY(:users)
+                        OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id'))))""";
+
+    private static final String SELECT_BY_NUMBERS = "SELECT number, " + AuditSealer.COLUMNS
+            + " FROM projection.audit_log WHERE cluster = :cluster AND number = ANY(:numbers)";
+
+    private static final String UPDATE_SEAL =
+            "UPDATE projection.audit_log SET seal = :seal WHERE cluster = :cluster AND number = :number";
+
+    private final Handle handle;
+    private final int cluster;
+    private final AuditSealer sealer;
+    private Set<RowKey> existing = Set.of();
+    private long lastNumber;
+
+    AuditSealWriter(Handle handle, int cluster, AuditSealer seal) {
+        this.handle = handle;
+        this.cluster = cluster;
+        this.sealer = seal;
+    }
+
+    private record RowKey(long index, int ordinal) {}
+
+    record NumberedSeal(long number, byte[] seal) {}
+
+    /**
+     * Prepares to write these rows. Some may already exist, because the other tables can be older than the audit log.
+     */
+    void prepare(List<AuditRow> rows) {
+        existing = new HashSet<>(handle.createQuery(SELECT_EXISTING)
+                .bind("cluster", cluster)
+                .bind("first", rows.getFirst().position().index())
+                .bind("last", rows.getLast().position().index())
+                .map((row, context) -> new RowKey(row.getLong(1), row.getInt(2)))
+                .list());
+        lastNumber = readLastNumber(handle, cluster);
+    }
+
+    /** Returns the highest row number, or 0 if no row is numbered. */
+    static long readLastNumber(Handle handle, int cluster) {
+        return handle.createQuery(SELECT_LAST_NUMBER)
+                .bind("cluster", cluster)
+                .mapTo(Long.class)
+                .one();
+    }
+
+    /** Returns the number and the seal for a new row, or empty if the row already exists. */
+    Optional<NumberedSeal> sealNext(AuditRow row) {
+        if (existing.contains(new RowKey(row.position().index(), row.ordinal()))) {
+            return Optional.empty();
+        }
+        lastNumber++;
+        return Optional.of(new NumberedSeal(lastNumber, sealer.compute(lastNumber, AuditSealer.sealedValues(row))));
+    }
+
+    /** Returns the row numbers of these users' rows that have intact seals. */
+    List<Long> intactRowsOf(List<Integer> users) {
+        return intactRows(
+                handle.createQuery(SELECT_BY_USERS).bind("cluster", cluster).bindArray("users", Integer.class, users));
+    }
+
+    /** Returns the row numbers of the selected rows that have intact seals. */
+    List<Long> intactRows(Query rows) {
+        return rows
+                .map((row, context) ->
+                        sealer.isIntact(row) ? Optional.of(row.getLong("number")) : Optional.<Long>empty())
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Recomputes the seals of these rows after personal data was removed from them. */
+    void reseal(List<Long> numbers) {
+        if (numbers.isEmpty()) {
+            return;
+        }
+        List<NumberedSeal> resealed = handle.createQuery(SELECT_BY_NUMBERS)
+                .bind("cluster", cluster)
+                .bindArray("numbers", Long.class, numbers)
+                .map((row, context) -> new NumberedSeal(row.getLong("number"), sealer.compute(row)))
+                .list();
+        try (PreparedBatch batch = handle.prepareBatch(UPDATE_SEAL)) {
+            for (NumberedSeal each : resealed) {
+                batch.bind("cluster", cluster)
+                        .bind("number", each.number())
+                        .bind("seal", each.seal())
+                        .add();
+            }
+            batch.execute();
+        }
+    }
+}

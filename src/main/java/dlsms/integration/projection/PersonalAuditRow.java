@@ -1,0 +1,159 @@
+package dlsms.integration.projection;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * An audit log row as shown to the user it concerns, without data about other people.
+ *
+ * @param change the change; empty if the record belongs to somebody else
+ * @param reason the reason given by staff; empty if staff gave no reason, or if it may be about somebody else
+ */
+public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, String change, String reason) {
+
+    /** Selects a user's rows. Accounts are recognized by their "staff" field; "party" lists guests by user number. */
+    private static final String SELECT_ROWS = """
+            SELECT at, actor_user_id, actor_staff, event, reason, before, after,
+                CASE WHEN event = :notified THEN (
+                    SELECT min(message) FROM projection.notifications n
+                    WHERE n.cluster = a.cluster AND n.log_index = a.log_index AND n.user_id = :user) END AS message
+            FROM projection.audit_log a,
+                LATERAL (SELECT coalesce(after, before) AS changed) c,
+                LATERAL (SELECT (changed->>CASE WHEN jsonb_exists(changed, 'staff')
+                    THEN 'id' ELSE 'user_id' END)::integer AS owner) o
+            WHERE cluster = (SELECT cluster FROM projection.position)
+                AND (owner = :user OR actor_user_id = :user OR strpos(changed->>'party', :guest) > 0)
+            ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
+
+    /**
+     * The events whose reason the user may read. A reason is copied to all events of its log entry, and other events
+     * may be side effects of a command about somebody else, such as the offer of a freed seat.
+     */
+    private static final Set<String> EVENTS_WITH_VISIBLE_REASON = Stream.of(
+                    Cause.USER_CHANGED,
+                    Cause.PASSWORD_SET,
+                    Cause.RESERVED,
+                    Cause.CANCELLED,
+                    Cause.MOVED,
+                    Cause.UNDONE,
+                    Cause.EXTENDED,
+                    Cause.SHORTENED,
+                    Cause.ENDED,
+                    Cause.APPROVED,
+                    Cause.APPROVAL_REFUSED,
+                    Cause.WAITLIST_LEFT,
+                    Cause.LOAN_MADE,
+                    Cause.LOAN_EXTENDED,
+                    Cause.LOAN_ENDED,
+                    Cause.KEY_LOST,
+                    Cause.PLACE_LOST,
+                    Cause.APPLICATION_LEFT)
+            .map(Cause::label)
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** The kind of actor that caused an event. Names are withheld, so users don't learn who reported their seat. */
+    public enum ActorKind {
+        SELF,
+        LIBRARY,
+        OTHER
+    }
+
+    /**
+     * The rows about one person, newest first.
+     *
+     * @param isComplete false if there may be more
+     */
+    public record Rows(List<PersonalAuditRow> rows, boolean isComplete) {
+
+        /** @param found the matching rows, of which only the first {@code rowsMax} are kept */
+        static Rows of(List<PersonalAuditRow> found, int rowsMax, boolean isScanComplete) {
+            return new Rows(found.stream().limit(rowsMax).toList(), isScanComplete && found.size() <= rowsMax);
+        }
+    }
+
+    /** Finds the newest rows that the user caused, or that are about their records or their invitations. */
+    static Rows find(Handle handle, UserId user, int rowsMax) {
+        List<PersonalAuditRow> found = handle.createQuery(SELECT_ROWS)
+                .bind("user", user.value())
+                .bind("guest", "\"" + user + "\":")
+                .bind("notified", Cause.WAITER_NOTIFIED.label())
+                .bind("rows", rowsMax + 1)
+                .map((row, context) -> of(row, user))
+                .list();
+        return Rows.of(found, rowsMax, true);
+    }
+
+    private static PersonalAuditRow of(ResultSet row, UserId user) throws SQLException {
+        var change = new AuditEvent(
+                row.getString("event"),
+                Optional.ofNullable(row.getString("before")),
+                Optional.ofNullable(row.getString("after")));
+        var actor = new Actor(
+                new UserId(row.getInt("actor_user_id")),
+                Role.of(row.getBoolean("actor_staff")),
+                "",
+                row.getString("reason"));
+        Instant at = row.getObject("at", OffsetDateTime.class).toInstant();
+        return of(user, at, actor, change, Optional.ofNullable(row.getString("message")));
+    }
+
+    /** Returns the rows {@link #find} would return from PostgreSQL for this outbox entry. */
+    static List<PersonalAuditRow> of(OutboxEntry entry, UserId user) {
+        return entry.events().stream()
+                .filter(event -> entry.actor().user().equals(user) || concerns(event, user))
+                .map(event -> of(user, entry.stamp(), entry.actor(), AuditEvent.of(event), message(event)))
+                .toList();
+    }
+
+    private static boolean concerns(LibraryEvent event, UserId user) {
+        return OutboxSearch.users(event).anyMatch(number -> number == user.value())
+                || event.changed().map(LibraryEvent.Changed::record).orElse(null) instanceof Reservation room
+                        && room.party().guest(user).isPresent();
+    }
+
+    private static Optional<String> message(LibraryEvent event) {
+        return event instanceof LibraryEvent.WaiterNotified notified
+                ? Optional.of(notified.message())
+                : Optional.empty();
+    }
+
+    /** @param message the text sent to a user on the waitlist, if any */
+    private static PersonalAuditRow of(
+            UserId user, Instant at, Actor actor, AuditEvent event, Optional<String> message) {
+        ActorKind by =
+                actor.user().equals(user) ? ActorKind.SELF : actor.isStaff() ? ActorKind.LIBRARY : ActorKind.OTHER;
+        // A removed record is shown like a new one, with all its fields.
+        Optional<String> before = event.after().flatMap(any -> event.before()).map(PersonalAuditRow::withoutParty);
+        Optional<String> after = event.after().or(event::before).map(PersonalAuditRow::withoutParty);
+        var change = new AuditEntry(new AuditQuery.RowPosition(0, 0), at, 0, "", event.name(), before, after, "", 0);
+        if (!change.affectedUser().equals(Optional.of(user.value()))) {
+            return new PersonalAuditRow(at, event.name(), by, "", "");
+        }
+        String reason = EVENTS_WITH_VISIBLE_REASON.contains(event.name()) ? actor.reason() : "";
+        return new PersonalAuditRow(at, event.name(), by, change.describeChanges(), message.orElse(reason));
+    }
+
+    /** Removes the "party" field, which contains the account numbers of guests. */
+    private static String withoutParty(String record) {
+        JsonObject json = JsonParser.parseString(record).getAsJsonObject();
+        json.remove("party");
+        return json.toString();
+    }
+}

@@ -1,0 +1,40 @@
+package dlsms.integration.projection;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The row that records the projection's progress.
+ *
+ * @param cluster the number that stands for {@code clusterId} in the history tables
+ * @param appliedIndex the log index up to which the tables are current
+ * @param appliedAt the time stamp of the newest projected entry that had events
+ * @param auditedIndex the log index up to which the history tables are current; ahead of {@code applied} only during a
+ *     rebuild
+ * @param epoch the epoch of the rows that readers see
+ * @param isRebuildRequested true if only a rebuild may continue from this position
+ * @param rebuildEpoch the epoch that a rebuild is writing
+ */
+record ProjectionPosition(
+        String clusterId,
+        int cluster,
+        long appliedIndex,
+        Optional<Instant> appliedAt,
+        long auditedIndex,
+        long epoch,
+        boolean isRebuildRequested,
+        Optional<Long> rebuildEpoch) {
+
+    /** Returns the position after all entries up to {@code through} have been projected. */
+    ProjectionPosition advancedTo(long through, Optional<Instant> stamp) {
+        return new ProjectionPosition(
+                clusterId,
+                cluster,
+                through,
+                stamp.or(() -> appliedAt),
+                through,
+                epoch,
+                isRebuildRequested,
+                rebuildEpoch);
+    }
+}

@@ -1,0 +1,33 @@
+package dlsms.integration.projection;
+
+import dlsms.core.storage.ConsistentView;
+import dlsms.core.storage.Outbox;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The projection's view of its node. All suppliers are thread-safe.
+ *
+ * @param node the node's name
+ * @param clusterId the cluster's id, or empty before the cluster is initialized
+ * @param isLeader whether the node believes that it is the leader; the position's compare-and-set makes a wrong belief
+ *     harmless
+ * @param appliedIndex the index of the last applied entry
+ * @param snapshots opens a consistent snapshot of the state
+ * @param auditSecret the secret that seals audit log rows; empty while an older release may still write rows
+ */
+public record ProjectionSource(
+        String node,
+        Supplier<Optional<String>> clusterId,
+        BooleanSupplier isLeader,
+        LongSupplier appliedIndex,
+        Outbox outbox,
+        Supplier<ConsistentView> snapshots,
+        Supplier<Optional<byte[]>> auditSecret) {
+
+    Optional<AuditSealer> sealer() {
+        return auditSecret.get().map(AuditSealer::new);
+    }
+}

@@ -1,0 +1,81 @@
+package dlsms.integration.projection;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the tables and views, or migrates those of an earlier release. */
+final class SchemaMigrator implements AutoCloseable {
+
+    static final List<String> MIGRATION_LOCATIONS = List.of("classpath:dlsms/projection");
+
+    /** The timeout of one migration statement. Indexing years of history can take a long time. */
+    static final Duration MIGRATION_TIMEOUT = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaMigrator.class);
+
+    private final List<String> migrations;
+    private final DataSource checkPool;
+    private final Supplier<HikariDataSource> migrationPool;
+    private volatile boolean closed;
+    private volatile HikariDataSource activePool;
+
+    /**
+     * @param checkPool connections with short timeouts, used to check for pending migrations
+     * @param migrationPool creates the connections that run migrations, with the timeout {@link #MIGRATION_TIMEOUT}
+     */
+    SchemaMigrator(List<String> migrations, DataSource checkPool, Supplier<HikariDataSource> migrationPool) {
+        this.migrations = migrations;
+        this.checkPool = checkPool;
+        this.migrationPool = migrationPool;
+    }
+
+    /** Runs pending migrations. Not thread-safe. Nodes that migrate at the same time wait for each other. */
+    void migrate() {
+        MigrationInfo[] pending = flyway(checkPool).load().info().pending();
+        if (pending.length == 0) {
+            return;
+        }
+        LOG.info("event=projection-tables-updating migrations={}", pending.length);
+        try (HikariDataSource connections = migrationPool.get()) {
+            activePool = connections;
+            if (!closed) {
+                var views = new Views(pending[pending.length - 1].getVersion());
+                flyway(connections).callbacks(views).load().migrate();
+            }
+        }
+        LOG.info("event=projection-tables-updated migrations={}", pending.length);
+    }
+
+    private FluentConfiguration flyway(DataSource connections) {
+        FluentConfiguration configuration = Flyway.configure()
+                .dataSource(connections)
+                .defaultSchema("projection")
+                .createSchemas(true)
+                .locations(migrations.toArray(String[]::new));
+        // A transactional lock would be held by a transaction that is idle while the migrations run. PostgreSQL ends
+        // such a session after five seconds, so a longer migration would restart forever.
+        configuration
+                .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
+                .setTransactionalLock(false);
+        return configuration;
+    }
+
+    /** Aborts a running migration. Thread-safe. */
+    @Override
+    public void close() {
+        closed = true;
+        HikariDataSource connections = activePool;
+        if (connections != null) {
+            connections.close();
+        }
+    }
+}

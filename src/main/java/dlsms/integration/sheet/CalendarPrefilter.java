@@ -1,0 +1,132 @@
+package dlsms.integration.sheet;
+
+import java.io.BufferedReader;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reduces a calendar to the lines that holidays need, within limits, before the parser builds objects from them. Time
+ * zone definitions are dropped too: times are taken as written, and the parser would expand a zone's rules without
+ * bound.
+ */
+final class CalendarPrefilter {
+
+    private static final List<String> CALENDAR_PATH = List.of("VCALENDAR");
+    private static final List<String> EVENT_PATH = List.of("VCALENDAR", "VEVENT");
+
+    private static final Set<String> CALENDAR_PROPERTIES =
+            Set.of("BEGIN", "END", "VERSION", "METHOD", "NAME", "X-WR-CALNAME");
+    private static final Set<String> EVENT_PROPERTIES = Set.of(
+            "BEGIN",
+            "END",
+            "UID",
+            "SEQUENCE",
+            "STATUS",
+            "SUMMARY",
+            "DESCRIPTION",
+            "LOCATION",
+            "CATEGORIES",
+            "DTSTART",
+            "DTEND",
+            "DURATION",
+            "RECURRENCE-ID",
+            "RRULE",
+            "RDATE",
+            "EXRULE",
+            "EXDATE",
+            "X-APPLE-SPECIAL-DAY",
+            "X-MICROSOFT-CDO-ALLDAYEVENT");
+
+    private static final Pattern PROPERTY_NAME = Pattern.compile("([A-Za-z-]++)[:;]");
+    private static final Pattern QUOTED_PRINTABLE = Pattern.compile("[^:]*QUOTED-PRINTABLE", Pattern.CASE_INSENSITIVE);
+
+    private final ReadBudget budget;
+    private final StringBuilder output = new StringBuilder();
+    private final List<String> openComponents = new ArrayList<>(); // the enclosing components, outermost first
+    private boolean hasEnd;
+
+    CalendarPrefilter(TextFile file, ReadBudget budget) {
+        this.budget = budget;
+        var unfolded = new StringBuilder();
+        boolean isQuotedPrintable = false;
+        Iterator<String> lines = new BufferedReader(file.open()).lines().iterator();
+        while (lines.hasNext()) {
+            ReadBudget.throwIfInterrupted();
+            String line = lines.next();
+            if (isQuotedPrintable && unfolded.charAt(unfolded.length() - 1) == '=') {
+                unfolded.deleteCharAt(unfolded.length() - 1).append(line.stripLeading());
+            } else if (line.startsWith(" ") || line.startsWith("\t")) {
+                unfolded.append(line, 1, line.length());
+            } else if (!line.isEmpty()) {
+                add(unfolded.toString().stripTrailing());
+                unfolded = new StringBuilder(line);
+                isQuotedPrintable = QUOTED_PRINTABLE.matcher(line).lookingAt();
+            }
+        }
+        add(unfolded.toString().stripTrailing());
+    }
+
+    /** Returns the reduced calendars, or an empty string if the file has none. */
+    String text() {
+        return output.toString();
+    }
+
+    boolean hasEnd() {
+        return hasEnd;
+    }
+
+    private void add(String line) {
+        Matcher start = PROPERTY_NAME.matcher(line);
+        if (!start.lookingAt()) {
+            return;
+        }
+        String name = start.group(1).toUpperCase(Locale.ROOT);
+        switch (name) {
+            case "BEGIN" -> begin(line.substring(start.end()).strip().toUpperCase(Locale.ROOT));
+            case "END" -> end(line.substring(start.end()).strip().toUpperCase(Locale.ROOT));
+            default -> appendIfNeeded(name, line);
+        }
+    }
+
+    private void begin(String component) {
+        if (openComponents.isEmpty() && !CALENDAR_PATH.contains(component)) {
+            return;
+        }
+        openComponents.add(component);
+        FileLimit.CALENDAR_DEPTH.check(openComponents.size());
+        budget.consume(FileLimit.CALENDAR_EVENTS, openComponents.equals(EVENT_PATH) ? 1 : 0);
+        appendIfNeeded("BEGIN", "BEGIN:" + component);
+    }
+
+    /** Closes a component, and those within it whose end is missing. */
+    private void end(String component) {
+        hasEnd |= component.startsWith(CALENDAR_PATH.getFirst());
+        int depth = openComponents.lastIndexOf(component);
+        while (depth >= 0 && openComponents.size() > depth) {
+            appendIfNeeded("END", "END:" + openComponents.getLast());
+            openComponents.removeLast();
+        }
+    }
+
+    private void appendIfNeeded(String name, String line) {
+        if (openComponents.equals(CALENDAR_PATH) && CALENDAR_PROPERTIES.contains(name)
+                || openComponents.equals(EVENT_PATH) && EVENT_PROPERTIES.contains(name)) {
+            boolean isRule = name.endsWith("RULE");
+            (isRule ? FileLimit.RULE_CHARS : FileLimit.CALENDAR_LINE_CHARS).check(line.length());
+            // Quoted-printable text can hide a separator behind "=", and vCalendar 1.0 separates rules with blanks.
+            String separators = isRule ? ",;= \t" : ",;=";
+            budget.consume(
+                    FileLimit.CALENDAR_VALUES,
+                    1
+                            + line.chars()
+                                    .filter(each -> separators.indexOf(each) >= 0)
+                                    .count());
+            output.append(line).append("\r\n");
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package dlsms.integration.sheet;
+
+import java.text.Normalizer;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Seconds are
+ * kept apart, because spreadsheets drop them. Not thread-safe.
+ */
+public final class DateTimeCells {
+
+    /** How far ahead a booking without a year can be. A date's weekday repeats after five years at the earliest. */
+    private static final int YEARS_AHEAD_MAX = 3;
+
+    private static final int SECONDS_PER_DAY = 86_400;
+    private static final int ONE_AM_MINUTES = 60;
+    private static final int ONE_PM_MINUTES = 780;
+
+    /** Matches a date with a time. The groups are the date, the time, its seconds, am or pm, and the offset. */
+    private static final Pattern DATE_TIME = Pattern.compile(
+            "(?:(?<date>.*?[0-9日号])(?:T|,? |,? (?:at|um) |(?<=[日号])))?"
+                    + "(?<time>(?:上午|早上|凌晨|下午|晚上)? ?[0-9]{1,2}:[0-9]{2})"
+                    + "(?::(?<seconds>[0-5][0-9](?:[.,][0-9]{1,6})?)(?:(?<=[0-9]{6})[0-9]+)?)?"
+                    + "(?<half> ?(?:uhr|h|[ap]\\.?m\\.?))? ?(?<offset>Z|UTC|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Matches a time anywhere in a cell, as in "09:00 - Tuesday 03 November 2026" or "… 2026 klo 9.00". */
+    private static final Pattern TIME_IN_TEXT = Pattern.compile(
+            "(?<before>[上下]午|午[前後]|오[전후])? ?(?<![0-9.:+])(?<hour>[0-9]{1,2})(?:[:.]| ?h ?)(?<minute>[0-9]{2})"
+                    + "(?:[:.][0-5][0-9](?:\\.[0-9]{3,9})?)?(?![.:]?[0-9])"
+                    + "(?: ?(?<after>[ap])\\.? ?m\\b\\.?)?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Matches a time zone's name after a time. Abbreviations are ambiguous, and some are also foreign weekdays. */
+    private static final Pattern NAMED_ZONE = Pattern.compile("(?:[:.][0-9]{2}|[0-9] ?(?i:[ap]\\.?m\\.?)) ?\\(?"
+            + "(?<zone>(?:GMT|UTC)[+-][0-9:]{1,5}|(?!GMT|SAT|O[CK]T|SEPT)[A-Z]{1,3}T|MES?Z|MSK"
+            + "|[A-Z][a-z]+/[A-Z][\\w/]+)"
+            + "\\)?(?: \\([^()]*\\)| [0-9]{4})?$");
+
+    private static final Set<String> PM_WORDS = Set.of("下午", "午後", "오후");
+    private static final Pattern EDGE_PUNCTUATION = Pattern.compile("^[ ,–-]+|[ ,–-]+$");
+
+    /** The length up to which a cell is searched for {@link #TIME_IN_TEXT}. */
+    private static final int CELL_CHARS_MAX = 100;
+
+    /** Matches a serial date: the days since {@link DateCells#SERIAL_EPOCH}, with the time as a fraction of a day. */
+    private static final Pattern SERIAL_DATE_TIME = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
+
+    private static final Pattern TIME_PART = Pattern.compile("(?:^|[ T,]+)[0-9]{1,2}:.*");
+
+    /** The maximum number of distinct dates that are examined or cached: more than fifty years. */
+    private static final int DATES_MAX = 20_000;
+
+    private final DateCells.Order order;
+    private final Map<String, Optional<LocalDate>> dateCache = new HashMap<>(); // cache: the same dates recur often
+
+    /** @param cells all date cells, used to infer the day/month order */
+    public DateTimeCells(Stream<String> cells) {
+        this(DateCells.inferOrder(
+                cells.map(DateTimeCells::datePart).distinct().limit(DATES_MAX).toList()));
+    }
+
+    private DateTimeCells(DateCells.Order order) {
+        this.order = order;
+    }
+
+    private static String datePart(String cell) {
+        return TIME_PART.matcher(cell).replaceFirst("");
+    }
+
+    /** Returns a parser with the only day/month order that passes a test, or this one if it knows its order. */
+    public DateTimeCells withOrderMatching(Predicate<DateTimeCells> fits) {
+        List<DateTimeCells> matching = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
+                .map(DateTimeCells::new)
+                .filter(each -> order == DateCells.Order.UNKNOWN && fits.test(each))
+                .toList();
+        return matching.size() == 1 ? matching.getFirst() : this;
+    }
+
+    /** Returns whether the cell's date could be two dates. */
+    public static boolean isAmbiguous(String cell) {
+        return DateCells.isAmbiguous(datePart(cell));
+    }
+
+    /** Returns the cause, as a phrase after the quoted cell, if it names a time zone or a wrong weekday. */
+    public Optional<String> errorMessage(String cell) {
+        String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        return checkNamedZone(text).or(() -> checkWeekday(text));
+    }
+
+    /** Returns the cause, as a phrase after the quoted text, if it names a time zone. */
+    static Optional<String> checkNamedZone(String text) {
+        return NAMED_ZONE
+                .matcher(text.length() > CELL_CHARS_MAX ? "" : text)
+                .results()
+                .map(found -> "names the time zone " + found.group("zone") + ", which can't be read")
+                .findFirst();
+    }
+
+    private Optional<String> checkWeekday(String text) {
+        Stream<String> withoutTime = TIME_IN_TEXT
+                .matcher(text.length() > CELL_CHARS_MAX ? "" : text)
+                .results()
+                .map(time -> text.substring(0, time.start()) + " " + text.substring(time.end()));
+        return Stream.concat(Stream.of(datePart(text)), withoutTime)
+                .map(day -> EDGE_PUNCTUATION.matcher(day).replaceAll(""))
+                .flatMap(day -> DateCells.actualWeekday(day, order).stream())
+                .map(weekday -> "has the wrong weekday, because that date is a " + weekday)
+                .findFirst();
+    }
+
+    /** Returns whether the cell's date has a weekday but no year, as in "Tue, 11/03 9:00 AM". */
+    public static boolean lacksYear(String cell) {
+        return DateCells.lacksYear(datePart(cell));
+    }
+
+    /**
+     * Parses a booked time that {@linkplain #lacksYear lacks its year}. Returns empty unless exactly one date fits.
+     *
+     * @param created the cell that says when the booking was made
+     */
+    public Optional<ParsedDateTime> parseWithoutYear(String cell, String created) {
+        String dateText = datePart(cell);
+        return parse(created)
+                .flatMap(ParsedDateTime::date)
+                .map(day -> new DateCells.Period(day.minusMonths(1), day.plusYears(YEARS_AHEAD_MAX)))
+                .flatMap(period -> DateCells.dateWithin(dateText, order, period))
+                .flatMap(date -> parse(date + cell.substring(dateText.length())));
+    }
+
+    /**
+     * The parsed content of a cell.
+     *
+     * @param date the date, or empty if the cell has only a time of day
+     * @param minutes the minutes after midnight
+     * @param seconds the part of a minute, which {@link #toInstant} ignores
+     * @param offset the UTC offset, or empty for a local time
+     * @param hasAmPm whether the text contains am or pm
+     */
+    public record ParsedDateTime(
+            Optional<LocalDate> date, int minutes, Duration seconds, Optional<ZoneOffset> offset, boolean hasAmPm) {
+
+        /** Returns whether the time could be from a 12-hour clock without am or pm. */
+        public boolean mayLackAmPm() {
+            return !hasAmPm && offset.isEmpty() && minutes >= ONE_AM_MINUTES && minutes < ONE_PM_MINUTES;
+        }
+
+        /** @param day the date to use if the cell has none */
+        public Instant toInstant(LocalDate day, ZoneId local) {
+            LocalDateTime time = date.orElse(day).atTime(LocalTime.MIDNIGHT).plusMinutes(minutes);
+            return time.atZone(offset.map(ZoneId.class::cast).orElse(local)).toInstant();
+        }
+    }
+
+    /**
+     * Parses a date, a time of day, or both. A date without a time means midnight. Returns empty for any other text.
+     */
+    public Optional<ParsedDateTime> parse(String cell) {
+        String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        return parseCommonFormat(text).or(() -> parseWithTimeAnywhere(text));
+    }
+
+    private Optional<ParsedDateTime> parseCommonFormat(String text) {
+        Matcher parts = DATE_TIME.matcher(text);
+        if (parts.matches()) {
+            return parseDateTime(parts);
+        }
+        Matcher serial = SERIAL_DATE_TIME.matcher(text);
+        if (serial.matches()) {
+            int minutes = (int) Math.round(Double.parseDouble("0." + serial.group(2)) * SECONDS_PER_DAY) / 60;
+            return parseDate(serial.group(1)).map(date -> localDateTime(Optional.of(date), minutes));
+        }
+        return parseDate(text)
+                .map(date -> localDateTime(Optional.of(date), 0))
+                .or(() -> parseTimeOfDay(text))
+                .or(() -> TimeCells.parseDateTime(text, false)
+                        .map(time -> localDateTime(
+                                Optional.of(time.toLocalDate()),
+                                time.toLocalTime().toSecondOfDay() / 60)));
+    }
+
+    private Optional<ParsedDateTime> parseDateTime(Matcher parts) {
+        Optional<String> dateText = Optional.ofNullable(parts.group("date"));
+        Optional<LocalDate> date = dateText.flatMap(this::parseDate);
+        Optional<TimeCells.TimeOfDay> clock = TimeCells.parseTime(
+                parts.group("time") + Optional.ofNullable(parts.group("half")).orElse(""));
+        if (clock.isEmpty() || dateText.isPresent() && date.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset"))
+                    .map(text -> Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text));
+            Duration seconds = Optional.ofNullable(parts.group("seconds"))
+                    .map(text -> Duration.parse("PT" + text + "S"))
+                    .orElse(Duration.ZERO);
+            return Optional.of(new ParsedDateTime(
+                    date, clock.get().minutes(), seconds, offset, clock.get().hasAmPm()));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<ParsedDateTime> parseTimeOfDay(String text) {
+        return TimeCells.parseTime(text.replace(',', '.')).map(clock -> localDateTime(Optional.empty(), clock));
+    }
+
+    private Optional<ParsedDateTime> parseWithTimeAnywhere(String text) {
+        if (text.length() > CELL_CHARS_MAX || checkNamedZone(text).isPresent()) {
+            return Optional.empty();
+        }
+        return TIME_IN_TEXT
+                .matcher(text)
+                .results()
+                .flatMap(time -> {
+                    String before = text.substring(0, time.start());
+                    String after = text.substring(time.end());
+                    return parse(before + " " + after, time, amPmOf(time))
+                            .or(() -> DateTranslator.parseAmPm(after).flatMap(amPm -> parse(before, time, amPm)))
+                            .stream();
+                })
+                .findFirst();
+    }
+
+    private Optional<ParsedDateTime> parse(String day, MatchResult time, String amPm) {
+        return parseDate(EDGE_PUNCTUATION.matcher(day).replaceAll(""))
+                .flatMap(date -> TimeCells.parseTime(time.group("hour") + ":" + time.group("minute") + amPm)
+                        .map(clock -> localDateTime(Optional.of(date), clock)));
+    }
+
+    private static String amPmOf(MatchResult time) {
+        return Optional.ofNullable(time.group("before"))
+                .map(word -> PM_WORDS.contains(word) ? "pm" : "am")
+                .or(() -> Optional.ofNullable(time.group("after")).map(letter -> letter + "m"))
+                .orElse("");
+    }
+
+    private static ParsedDateTime localDateTime(Optional<LocalDate> date, TimeCells.TimeOfDay clock) {
+        return new ParsedDateTime(date, clock.minutes(), Duration.ZERO, Optional.empty(), clock.hasAmPm());
+    }
+
+    private static ParsedDateTime localDateTime(Optional<LocalDate> date, int minutes) {
+        return new ParsedDateTime(date, minutes, Duration.ZERO, Optional.empty(), false);
+    }
+
+    /** Parses a date. Returns empty if the cell is not a date, or if its day/month order is ambiguous in this table. */
+    public Optional<LocalDate> parseDate(String cell) {
+        if (dateCache.size() > DATES_MAX) {
+            dateCache.clear();
+        }
+        return dateCache.computeIfAbsent(cell, text -> DateCells.parseDate(text, order));
+    }
+}

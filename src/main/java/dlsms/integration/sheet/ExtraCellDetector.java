@@ -1,0 +1,75 @@
+package dlsms.integration.sheet;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Finds the rows with more cells than titles, and tells which of them a separator without quotation marks has shifted,
+ * as in {@code Smith, John}. Not thread-safe.
+ */
+public final class ExtraCellDetector {
+
+    public static final String ERROR_MESSAGE =
+            "the row has more cells than titles. In a CSV file, put quotation marks around"
+                    + " a text with a comma or semicolon. In a spreadsheet, move the texts under their titles and empty the"
+                    + " other cells. Or give the last column a title";
+
+    private final RawRows.Row header;
+    private final List<Integer> rowsWithExtraText = new ArrayList<>();
+    private final List<Integer> rowsWithExtraFields = new ArrayList<>();
+    private final Set<Integer> overflowingRows = new TreeSet<>();
+    private final Set<Integer> uncorrectedRows = new TreeSet<>();
+    private final Set<Integer> fieldCounts = new TreeSet<>();
+    private final int reasonPosition;
+    private int titleCount;
+
+    ExtraCellDetector(RawRows.Row header) {
+        this.header = header;
+        this.reasonPosition = header.cells().indexOf(SkippedRowsFile.REASON_TITLE);
+        this.titleCount = reasonPosition;
+        while (titleCount > 0 && header.cell(titleCount - 1).isEmpty()) {
+            titleCount -= 1;
+        }
+    }
+
+    void add(RawRows.Row row) {
+        fieldCounts.add(row.fieldCount());
+        if (row.cells().size() > header.cells().size()) {
+            rowsWithExtraText.add(row.number());
+        }
+        if (header.fieldCount() > 0 && row.fieldCount() > header.fieldCount()) {
+            rowsWithExtraFields.add(row.number());
+            if (row.cells().size() > header.fieldCount()) {
+                overflowingRows.add(row.number());
+            }
+        }
+        // A file of skipped rows has the surplus cells in untitled columns before the reason.
+        if (reasonPosition >= 0
+                && row.cell(reasonPosition).contains(ERROR_MESSAGE)
+                && !String.join("", row.cells().subList(titleCount, reasonPosition))
+                        .isEmpty()) {
+            uncorrectedRows.add(row.number());
+        }
+    }
+
+    /** Returns the rows to name in the preview. An empty surplus cell is suspicious unless all rows have it. */
+    List<Integer> suspiciousRows() {
+        SortedSet<Integer> rows = new TreeSet<>(rowsWithExtraText);
+        if (!hasUntitledColumn()) {
+            rows.addAll(rowsWithExtraFields);
+        }
+        return List.copyOf(rows);
+    }
+
+    /** Returns the rows that must not be imported. Notes beside a table are not among them. */
+    Set<Integer> shiftedRows() {
+        return reasonPosition >= 0 ? uncorrectedRows : hasUntitledColumn() ? Set.of() : overflowingRows;
+    }
+
+    private boolean hasUntitledColumn() {
+        return fieldCounts.size() == 1 && rowsWithExtraFields.size() > 1;
+    }
+}

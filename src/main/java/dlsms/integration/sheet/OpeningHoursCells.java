@@ -1,0 +1,196 @@
+package dlsms.integration.sheet;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.hours.OpenSpan;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parses the opening times in a row. They are either a start and an end in two cells, or one cell such as "8-12, 14-18
+ * Uhr".
+ */
+public final class OpeningHoursCells {
+
+    private static final Set<String> CLOSED_WORDS = Set.of(
+            "-",
+            "–",
+            "—",
+            "--",
+            "/",
+            "closed",
+            "closed all day",
+            "geschlossen",
+            "ganztägig geschlossen",
+            "zu",
+            "ruhetag",
+            "关闭",
+            "闭馆",
+            "休馆",
+            "全天闭馆",
+            "不开放",
+            "休息");
+
+    private static final Set<String> ALL_DAY_WORDS = Set.of(
+            "24h",
+            "24 h",
+            "24/7",
+            "24 hours",
+            "open 24 hours",
+            "24 stunden",
+            "rund um die uhr",
+            "24小时",
+            "24小时开放",
+            "全天开放");
+
+    private static final Pattern SPAN_SEPARATOR = Pattern.compile(
+            "\\s*(?:[,;/&、，；]|(?<=\\s)(?:and|und|u\\.)(?=\\s)|和)\\s*"
+                    + "|(?<=[ap]m)\\s+(?=[0-9])"
+                    + "|(?<=[:.][0-9]{2})\\s+(?=[0-9]{1,2}[:.][0-9]{2}\\s*[-–—])", // two lines in one cell
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern AM_MARKER = Pattern.compile("a\\.?m|上午|早上|凌晨", Pattern.CASE_INSENSITIVE);
+    private static final Pattern HOUR = Pattern.compile("[0-9]{1,2}");
+
+    private static final Pattern SPAN = Pattern.compile(
+            "(?:from |von |ab )?(.+?)\\s*(?:[-–—~～]|(?<![a-z])(?:to|bis|until|till)(?![a-z])|至|到)\\s*(.+)",
+            Pattern.CASE_INSENSITIVE);
+
+    /**
+     * A start time earlier than this is probably a p.m. time on a 12-hour clock. {@link #PLAUSIBLE_END_MIN} is the
+     * equivalent threshold for end times.
+     */
+    private static final int PLAUSIBLE_START_MIN =
+            ClockTime.parseMinutes("6:00").orElseThrow();
+
+    private static final int PLAUSIBLE_END_MIN = ClockTime.parseMinutes("10:00").orElseThrow();
+
+    private static final int NOON = ClockTime.parseMinutes("12:00").orElseThrow();
+    private static final int ONE_PM = ClockTime.parseMinutes("13:00").orElseThrow();
+
+    private OpeningHoursCells() {}
+
+    /** The result of reading the cells. */
+    public sealed interface ParseResult {}
+
+    /**
+     * The parsed opening times.
+     *
+     * @param spans the opening times, or an empty list if the place is closed
+     * @param isExplicit false if both cells are empty
+     */
+    public record Parsed(List<OpenSpan> spans, boolean isExplicit) implements ParseResult {}
+
+    /**
+     * The cells are invalid or ambiguous.
+     *
+     * @param isInEndCell whether the problem is in the second cell
+     * @param message the error message for the user
+     */
+    public record Invalid(boolean isInEndCell, String message) implements ParseResult {}
+
+    /**
+     * @param opens the cell with the start time, or with the complete opening times
+     * @param closes the cell with the end time, which may be empty
+     */
+    public static ParseResult parse(String opens, String closes) {
+        String first = normalize(opens);
+        String second = normalize(closes);
+        if (isClosed(first) && isClosed(second)) {
+            return new Parsed(List.of(), !first.isEmpty() || !second.isEmpty());
+        }
+        if (!second.isEmpty()) {
+            return parseSpan(opens, closes);
+        }
+        if (ALL_DAY_WORDS.contains(first)) {
+            return new Parsed(List.of(OpenSpan.of(0, 0)), true);
+        }
+        List<OpenSpan> spans = new ArrayList<>();
+        for (String part : SPAN_SEPARATOR.split(first, -1)) {
+            Matcher range = SPAN.matcher(part);
+            ParseResult result = range.matches()
+                    ? parseSpan(normalizeTime(range.group(1)), normalizeTime(range.group(2)))
+                    : new Invalid(
+                            TimeCells.parseTime(part).isPresent(),
+                            TimeCells.parseTime(part).isPresent()
+                                    ? "'" + opens + "' has no end, such as 22:00"
+                                    : "'" + opens
+                                            + "' is no time of day, such as 08:30, and no time of opening, such as"
+                                            + " 08:00-22:00");
+            if (!(result instanceof Parsed open)) {
+                return result;
+            }
+            spans.addAll(open.spans());
+        }
+        return new Parsed(List.copyOf(spans), true);
+    }
+
+    /** Returns whether hours that are read as ending on the next day, such as 09:00 to 5:00, may lack a "pm". */
+    public static boolean mayEndInAfternoon(String opens, String closes) {
+        return parse(opens, closes) instanceof Parsed open
+                && !AM_MARKER.matcher(closes.isEmpty() ? opens : closes).find()
+                && open.spans().stream()
+                        .anyMatch(span -> span.from() < NOON
+                                && span.until() - NOON >= ONE_PM
+                                && span.until() - span.from() < 2 * NOON);
+    }
+
+    private static String normalize(String cell) {
+        String text = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
+        // Remove a trailing dot, except in "a.m." and "p.m.".
+        return text.endsWith(".") && !text.endsWith("m.") ? text.substring(0, text.length() - 1) : text;
+    }
+
+    /** Rewrites "noon" and plain numbers as times. A number could be taken for a spreadsheet's fraction of a day. */
+    private static String normalizeTime(String input) {
+        return input.equals("noon") ? "12pm" : HOUR.matcher(input).matches() ? input + ":00" : input;
+    }
+
+    private static boolean isClosed(String cell) {
+        return cell.isEmpty() || CLOSED_WORDS.contains(cell);
+    }
+
+    private static ParseResult parseSpan(String from, String until) {
+        Optional<TimeCells.TimeOfDay> opens = TimeCells.parseTime(from);
+        Optional<TimeCells.TimeOfDay> closes = TimeCells.parseTime(until);
+        return opens.isPresent() && closes.isPresent()
+                ? parseSpan(opens.get(), closes.get(), from + " to " + until)
+                : new Invalid(opens.isPresent(), invalidTimeMessage(opens.isPresent() ? until : from));
+    }
+
+    private static String invalidTimeMessage(String time) {
+        return "'" + time + "' "
+                + DateTimeCells.checkNamedZone(time.toUpperCase(Locale.ROOT))
+                        .map(cause -> cause + ": write a local time, such as 08:30")
+                        .orElse("is no time of day, such as 08:30");
+    }
+
+    private static ParseResult parseSpan(TimeCells.TimeOfDay opens, TimeCells.TimeOfDay closes, String input) {
+        if (opens.minutes() == ClockTime.parseMinutes("24:00").orElseThrow()) {
+            return new Invalid(false, "a day begins at 00:00");
+        }
+        if (opens.minutes() == 0 && closes.minutes() == 0) {
+            return new Invalid(true, "'" + input + "' can be closed or open all day: write closed, or 00:00 to 24:00");
+        }
+        return isAmbiguous(opens, closes)
+                ? new Invalid(true, "'" + input + "' can be morning or afternoon: write times such as 08:00 and 17:00")
+                : new Parsed(List.of(OpenSpan.of(opens.minutes(), closes.minutes())), true);
+    }
+
+    private static boolean isAmbiguous(TimeCells.TimeOfDay opens, TimeCells.TimeOfDay closes) {
+        if (closes.hasAmPm()) {
+            return opens.mayBePm() && opens.pmMinutes() < closes.minutes(); // such as 8:00 to 10:00 pm
+        }
+        boolean endsEarly = closes.minutes() < opens.minutes() && closes.minutes() < PLAUSIBLE_END_MIN; // 9:00 to 5:00
+        boolean isNoonHour = opens.minutes() >= NOON && opens.minutes() < ONE_PM; // 12:00 to 1:00
+        return closes.mayBePm()
+                && (opens.hasAmPm()
+                        || isNoonHour
+                        || opens.mayBePm() && (endsEarly || opens.minutes() < PLAUSIBLE_START_MIN));
+    }
+}

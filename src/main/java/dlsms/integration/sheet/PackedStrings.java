@@ -1,0 +1,66 @@
+package dlsms.integration.sheet;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * An append-only list of strings, stored as UTF-8 with four bytes of overhead each. It grows in small blocks, so it is
+ * never copied. Any thread may read it once it is complete.
+ */
+final class PackedStrings {
+
+    private static final int BLOCK_LENGTH = 1 << 13;
+
+    private final ReadBudget budget;
+    private final List<byte[]> blocks = new ArrayList<>();
+    private final List<int[]> endOffsets = new ArrayList<>();
+    private int size;
+
+    PackedStrings(ReadBudget budget) {
+        this.budget = budget;
+    }
+
+    int size() {
+        return size;
+    }
+
+    void add(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        budget.consume(FileLimit.TEXT_BYTES, bytes.length + Integer.BYTES);
+        int start = startOffset(size);
+        int copied = 0;
+        while (copied < bytes.length) {
+            int offset = (start + copied) % BLOCK_LENGTH;
+            if (offset == 0) {
+                blocks.add(new byte[BLOCK_LENGTH]);
+            }
+            int length = Math.min(bytes.length - copied, BLOCK_LENGTH - offset);
+            System.arraycopy(bytes, copied, blocks.getLast(), offset, length);
+            copied += length;
+        }
+        if (size % BLOCK_LENGTH == 0) {
+            endOffsets.add(new int[BLOCK_LENGTH]);
+        }
+        endOffsets.getLast()[size % BLOCK_LENGTH] = start + bytes.length;
+        size += 1;
+    }
+
+    String get(int index) {
+        int start = startOffset(Objects.checkIndex(index, size));
+        byte[] bytes = new byte[startOffset(index + 1) - start];
+        int copied = 0;
+        while (copied < bytes.length) {
+            int offset = (start + copied) % BLOCK_LENGTH;
+            int length = Math.min(bytes.length - copied, BLOCK_LENGTH - offset);
+            System.arraycopy(blocks.get((start + copied) / BLOCK_LENGTH), offset, bytes, copied, length);
+            copied += length;
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private int startOffset(int index) {
+        return index == 0 ? 0 : endOffsets.get((index - 1) / BLOCK_LENGTH)[(index - 1) % BLOCK_LENGTH];
+    }
+}

@@ -1,0 +1,111 @@
+package dlsms.integration.sheet;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Detects a table that was opened by a spreadsheet with another order of day and month. It turns 11/3/2026 into 11
+ * March, and leaves 11/16/2026 as text. Such a table has two forms of dates: texts with a number above 12, and
+ * converted dates without one. Also notices short years that may come first. Not thread-safe.
+ */
+final class SwappedDateDetector {
+
+    /** Matches the date at the start of a cell: three parts, or a serial number. */
+    private static final Pattern LEADING_DATE =
+            Pattern.compile("(?:([0-9]{1,4}[-/.]\\w{1,3}[-/.][0-9]{1,4})|([0-9]{5})(?:[.,][0-9]+)?)(?=$|[ ,T])");
+
+    /** Matches the forms whose meaning depends on the spreadsheet's language. */
+    private static final Pattern UNCONVERTED_DATE = Pattern.compile("[0-9]{1,2}[-/][0-9]{1,2}[-/][0-9]{2,4}");
+
+    private static final Pattern SHORT_YEAR = Pattern.compile("[0-9]{2}/[0-9]{1,2}/[0-9]{2}");
+
+    private static final int MONTHS_PER_YEAR = 12;
+    private static final int YEARS_PER_CENTURY = 100;
+
+    /** Somebody may have corrected a few converted dates, so one in this many may be impossible to swap. */
+    private static final int DATES_PER_EXCEPTION = 10;
+
+    /** The maximum number of distinct dates that are examined: more than fifty years. */
+    private static final int DATES_MAX = 20_000;
+
+    private final Map<String, Integer> firstRowByDate = new LinkedHashMap<>();
+
+    void add(String cell, int row) {
+        Matcher date = LEADING_DATE.matcher(cell);
+        if (firstRowByDate.size() < DATES_MAX && date.lookingAt()) {
+            firstRowByDate.putIfAbsent(date.group(1) == null ? date.group(2) : date.group(1), row);
+        }
+    }
+
+    /** Returns the refusal if day and month of some dates may have been swapped. */
+    Optional<String> refusal() {
+        List<String> texts = firstRowByDate.keySet().stream()
+                .filter(UNCONVERTED_DATE.asMatchPredicate())
+                .toList();
+        if (DateCells.inferOrder(texts) == DateCells.Order.UNKNOWN
+                || texts.stream().anyMatch(DateCells::isAmbiguous)) {
+            return Optional.empty();
+        }
+        Set<Integer> years = texts.stream()
+                .flatMap(text -> DateCells.parseDate(text).stream())
+                .map(date -> date.getYear() % YEARS_PER_CENTURY)
+                .collect(Collectors.toSet());
+        List<String> swappable = new ArrayList<>();
+        int unswappable = 0;
+        for (String cell : firstRowByDate.keySet()) {
+            Optional<LocalDate> date =
+                    UNCONVERTED_DATE.matcher(cell).matches() ? Optional.empty() : DateCells.parseDate(cell);
+            if (date.isPresent() && date.get().getDayOfMonth() != date.get().getMonthValue()) {
+                if (canBeSwapped(date.get(), years)) {
+                    swappable.add(cell);
+                } else {
+                    unswappable += 1;
+                }
+            }
+        }
+        if (swappable.isEmpty() || unswappable * DATES_PER_EXCEPTION > swappable.size() + unswappable) {
+            return Optional.empty();
+        }
+        return Optional.of("a spreadsheet may have swapped day and month: " + describe(swappable.getFirst())
+                + ", but " + describe(texts.getFirst()) + ", which it could not convert. Import the original file"
+                + " without saving it in a spreadsheet, or check the dates and write them all like 2026-12-24");
+    }
+
+    /** Returns a remark if dates such as 26/11/03 may begin with the year, which varies less than the day. */
+    String yearRemark() {
+        List<String> texts = firstRowByDate.keySet().stream()
+                .filter(SHORT_YEAR.asMatchPredicate())
+                .toList();
+        long distinctFirstParts =
+                texts.stream().map(text -> text.substring(0, 2)).distinct().count();
+        long distinctLastParts = texts.stream()
+                .map(text -> text.substring(text.length() - 2))
+                .distinct()
+                .count();
+        if (distinctFirstParts > distinctLastParts || DateCells.inferOrder(texts) != DateCells.Order.DAY_FIRST) {
+            return "";
+        }
+        return DateCells.parseDate(texts.getFirst(), DateCells.Order.DAY_FIRST)
+                .map(date -> ", with '" + texts.getFirst() + "' read as " + date
+                        + " (if the year comes first, write it with four digits)")
+                .orElse("");
+    }
+
+    /** A spreadsheet that expects the year first reads 11/3/26 as 26 March 2011. */
+    private static boolean canBeSwapped(LocalDate date, Set<Integer> textYears) {
+        return date.getDayOfMonth() <= MONTHS_PER_YEAR
+                || textYears.contains(date.getDayOfMonth()) && !textYears.contains(date.getYear() % YEARS_PER_CENTURY);
+    }
+
+    private String describe(String date) {
+        return "row " + firstRowByDate.get(date) + " has '" + date + "'";
+    }
+}

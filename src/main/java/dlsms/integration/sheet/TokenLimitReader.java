@@ -1,0 +1,38 @@
+package dlsms.integration.sheet;
+
+import java.io.IOException;
+import java.io.Reader;
+
+/** Stops a parser that keeps reading without returning a token, before it has buffered all of a huge one. */
+final class TokenLimitReader extends Reader {
+
+    /** Bounds how far the parser reads ahead, and thus the tolerance of the limit. */
+    private static final int READ_CHARS_MAX = 4_096;
+
+    private final Reader text;
+    private final FileLimit limit;
+    private int tokenChars;
+
+    TokenLimitReader(Reader text, FileLimit limit) {
+        this.text = text;
+        this.limit = limit;
+    }
+
+    void startToken() {
+        tokenChars = 0;
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+        ReadBudget.throwIfInterrupted();
+        limit.check(tokenChars);
+        int read = text.read(buffer, offset, Math.min(length, READ_CHARS_MAX));
+        tokenChars += Math.max(0, read);
+        return read;
+    }
+
+    @Override
+    public void close() throws IOException {
+        text.close();
+    }
+}

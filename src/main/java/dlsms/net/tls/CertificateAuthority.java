@@ -1,0 +1,140 @@
+package dlsms.net.tls;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+
+/**
+ * The certificate authority of a cluster, stored in a folder with a subfolder for each node whose certificate it has
+ * signed.
+ */
+public final class CertificateAuthority {
+
+    static final String KEY_FILE = "ca.key";
+
+    /** Longer than the lifetime of a node's certificate, so that none outlives its authority. */
+    private static final Duration EXTENSION_WINDOW = Duration.ofDays(2 * 365);
+
+    private static final String PRIVATE_PERMISSIONS = "rw-------";
+    private static final String PUBLIC_PERMISSIONS = "rw-r--r--";
+
+    private final Path folder;
+    private final KeyAndCertificates keys;
+
+    private CertificateAuthority(Path folder, KeyAndCertificates keys) {
+        this.folder = folder;
+        this.keys = keys;
+    }
+
+    /**
+     * Reads the certificate authority in the folder, or creates one if there is none. One that expires
+     * within two years is extended.
+     *
+     * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
+     */
+    public static CertificateAuthority openOrCreate(Path folder, Instant now) throws IOException {
+        Path certificate = folder.resolve(TlsFolder.AUTHORITY_FILE);
+        if (Files.exists(certificate)) {
+            return open(folder, now);
+        }
+        KeyAndCertificates created = Certificates.createAuthority(now);
+        Files.createDirectories(folder);
+        write(folder.resolve(KEY_FILE), PRIVATE_PERMISSIONS, new JcaPKCS8Generator(created.key(), null));
+        write(certificate, PUBLIC_PERMISSIONS, created.chain().getFirst());
+        return new CertificateAuthority(folder, created);
+    }
+
+    static CertificateAuthority open(Path folder, Instant now) throws IOException {
+        Path certificate = folder.resolve(TlsFolder.AUTHORITY_FILE);
+        KeyAndCertificates keys = KeyAndCertificates.read(certificate, folder.resolve(KEY_FILE));
+        while (keys.chain().size() == 1
+                && Certificates.isOwnAuthority(keys.chain().getFirst())
+                && keys.expiry().isBefore(now.plus(EXTENSION_WINDOW))) {
+            keys = Certificates.extendAuthority(keys);
+            write(certificate, PUBLIC_PERMISSIONS, keys.chain().getFirst());
+        }
+        return new CertificateAuthority(folder, keys);
+    }
+
+    /** Returns a warning if this authority was extended, and copies of its former certificate have yet to expire. */
+    public Optional<String> outdatedCopiesWarning(Instant now) {
+        return outdatedCopiesWarning(keys.chain(), now);
+    }
+
+    /** Returns a warning if one of a node's trusted authorities was extended and older copies have yet to expire. */
+    public static Optional<String> outdatedCopiesWarning(List<X509Certificate> authorities, Instant now) {
+        return authorities.stream()
+                .flatMap(each -> Certificates.previousExpiry(each).stream())
+                .filter(now::isBefore)
+                .findFirst()
+                .map(end -> "The certificate authority was extended, but older copies of " + TlsFolder.AUTHORITY_FILE
+                        + " expire on " + LocalDate.ofInstant(end, ZoneOffset.UTC)
+                        + ". Replace them in Prometheus, Apache, browsers and clients.");
+    }
+
+    /** Replaces a certificate that this authority has signed. The key stays, so no reader sees a mismatched pair. */
+    void extend(Path file, Instant now) throws IOException {
+        write(
+                file,
+                PUBLIC_PERMISSIONS,
+                Certificates.extend(Pem.readCertificates(file).getFirst(), keys, now));
+    }
+
+    /**
+     * Creates or renews the key and certificate of a node.
+     *
+     * @param hosts host names and addresses of the node
+     * @return the node's folder
+     */
+    public Path issue(String node, Collection<String> hosts, Instant now) throws IOException {
+        var nodeName = new GeneralName(GeneralName.uniformResourceIdentifier, CertificateNames.NODE_URI_PREFIX + node);
+        List<GeneralName> names = Stream.concat(
+                        Stream.of(nodeName), hosts.stream().distinct().map(CertificateAuthority::generalName))
+                .toList();
+        KeyAndCertificates created = Certificates.issue(node, names, keys, now);
+        Path nodeFolder = folder.resolve(node);
+        Files.createDirectories(nodeFolder);
+        write(
+                nodeFolder.resolve(TlsFolder.AUTHORITY_FILE),
+                PUBLIC_PERMISSIONS,
+                keys.chain().getFirst());
+        write(nodeFolder.resolve(TlsFolder.KEY_FILE), PRIVATE_PERMISSIONS, new JcaPKCS8Generator(created.key(), null));
+        write(
+                nodeFolder.resolve(TlsFolder.CERTIFICATE_FILE),
+                PUBLIC_PERMISSIONS,
+                created.chain().getFirst());
+        return nodeFolder;
+    }
+
+    private static GeneralName generalName(String host) {
+        return new GeneralName(CertificateNames.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
+    }
+
+    private static void write(Path file, String permissions, Object content) throws IOException {
+        var text = new StringWriter();
+        try (var writer = new JcaPEMWriter(text)) {
+            writer.writeObject(content);
+        }
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(temporary);
+        Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+        Files.writeString(temporary, text.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+}

@@ -1,0 +1,88 @@
+package dlsms.sample;
+
+import dlsms.wire.v1.ListBranchReservationsRequest;
+import dlsms.wire.v1.Reservation;
+import dlsms.wire.v1.ReservationServiceGrpc;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The sample branches' existing reservations in a period, used to find out what an earlier run has already done. */
+final class ExistingReservations {
+
+    private final Map<Integer, List<Entry>> bySeat = new HashMap<>();
+
+    /**
+     * The fields of a reservation that this class needs. Four weeks of complete reservations would use too much memory.
+     */
+    record Entry(int id, String studentId, Instant start, Instant end, Reservation.Status status) {}
+
+    ExistingReservations(SampleClient calls, Instant from, Instant until) {
+        for (Room.Building building : Rooms.BUILDINGS) {
+            var request = ListBranchReservationsRequest.newBuilder()
+                    .setBranch(building.name().english())
+                    .setStartTime(SampleClient.timestamp(from))
+                    .setEndTime(SampleClient.timestamp(until))
+                    .setOver(true);
+            do {
+                var page = calls.call(ReservationServiceGrpc.getListBranchReservationsMethod(), request.build());
+                page.getReservationsList().forEach(this::add);
+                request.setPageToken(page.getNextPageToken());
+            } while (!request.getPageToken().isEmpty());
+        }
+    }
+
+    private void add(Reservation found) {
+        bySeat.computeIfAbsent(found.getSeatId(), seat -> new ArrayList<>())
+                .add(new Entry(
+                        found.getId(),
+                        found.getStudentId(),
+                        SampleClient.instant(found.getStartTime()),
+                        SampleClient.instant(found.getEndTime()),
+                        found.getStatus()));
+    }
+
+    /**
+     * Finds the reservation for a planned visit. Ignores a no-show that occurred only because the simulation wasn't
+     * running.
+     */
+    Optional<Entry> find(Visit visit) {
+        return overlapping(visit)
+                .filter(entry -> entry.studentId().equals(visit.studentId()))
+                .filter(entry -> !visit.showsUp() || entry.status() != Reservation.Status.NO_SHOW)
+                .findFirst();
+    }
+
+    /**
+     * Finds the reservation of a simulated user who took over the visit's seat for the remaining time and checked in.
+     */
+    Optional<Entry> successor(Visit visit) {
+        return overlapping(visit)
+                .filter(entry -> entry.status() == Reservation.Status.CHECKED_IN
+                        && SampleStudents.isSimulated(entry.studentId()))
+                .findFirst();
+    }
+
+    /** Returns whether the visit is stored without its user, whom staff have erased. */
+    boolean hasAnonymized(Visit visit) {
+        return overlapping(visit)
+                .anyMatch(entry -> !SampleStudents.isSimulated(entry.studentId())
+                        && entry.start().equals(visit.start()));
+    }
+
+    boolean isTaken(Visit visit) {
+        return overlapping(visit)
+                .anyMatch(entry ->
+                        entry.status() != Reservation.Status.NO_SHOW && entry.status() != Reservation.Status.CANCELLED);
+    }
+
+    private Stream<Entry> overlapping(Visit visit) {
+        return bySeat.getOrDefault(visit.place().seat(), List.of()).stream()
+                .filter(entry ->
+                        entry.start().isBefore(visit.end()) && entry.end().isAfter(visit.start()));
+    }
+}

@@ -1,0 +1,151 @@
+package dlsms.sample;
+
+import dlsms.sample.FloorPlan.Desk;
+import dlsms.sample.Room.Building;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.BookingRules;
+import dlsms.wire.v1.BookingRulesServiceGrpc;
+import dlsms.wire.v1.CreateUserRequest;
+import dlsms.wire.v1.GetUserRequest;
+import dlsms.wire.v1.ImportReport;
+import dlsms.wire.v1.ImportServiceGrpc;
+import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.PictureServiceGrpc;
+import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.SetAreaPictureRequest;
+import dlsms.wire.v1.UpdateAreaRequest;
+import dlsms.wire.v1.UpdateBranchRequest;
+import dlsms.wire.v1.UpdateLibraryRequest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Sets up the sample library as staff would: seats, floor plans, opening hours, booking rules and users. Each step is
+ * idempotent.
+ */
+final class SampleSetup {
+
+    private static final String LIBRARIAN_ID = "librarian";
+
+    private final SampleClient calls;
+
+    SampleSetup(SampleClient calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * Returns whether the setup is complete, that is, whether its last account exists. A completed setup is not
+     * repeated, so later changes by staff are kept.
+     */
+    boolean isDone() {
+        return hasAccount(SampleStudents.studentId(SampleStudents.TOTAL_COUNT - 1));
+    }
+
+    boolean hasAccount(String studentId) {
+        var request = GetUserRequest.newBuilder().setUser("student:" + studentId);
+        return calls.tryCall(AccountServiceGrpc.getGetUserMethod(), request.build())
+                .isPresent();
+    }
+
+    void run(String staffPassword) {
+        requireImported(calls.upload(ImportServiceGrpc.getImportSeatsMethod(), seatsCsv()));
+        Rooms.ALL.forEach(this::configure);
+        Rooms.BUILDINGS.forEach(this::configure);
+        var forGroups = BookingRules.newBuilder()
+                .setBranch(Rooms.COMMONS.branch())
+                .setArea(Rooms.COMMONS.area())
+                .setSeatsAtATimeMax(4);
+        calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), forGroups.build());
+        requireImported(calls.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hoursCsv(Rooms.CITY)));
+        calls.call(
+                LibraryServiceGrpc.getUpdateLibraryMethod(),
+                UpdateLibraryRequest.newBuilder()
+                        .setName("Lakeside University Library")
+                        .build());
+        var librarian =
+                CreateUserRequest.newBuilder().setStudentId(LIBRARIAN_ID).setName("Lena Hartmann");
+        calls.tryCall(
+                AccountServiceGrpc.getCreateUserMethod(),
+                librarian.setPassword(staffPassword).build());
+        requireImported(calls.upload(ImportServiceGrpc.getImportUsersMethod(), SampleStudents.csv()));
+    }
+
+    private static void requireImported(ImportReport report) {
+        if (!report.getDone()) {
+            throw new IllegalStateException("a table of the sample library is refused: "
+                    + report.getProblems(0).getText());
+        }
+    }
+
+    private static String seatsCsv() {
+        String header = "branch,area,label,plan_x,plan_y,people,note,"
+                + "power,monitor,accessible,standing,window,quiet,group_room,closed\n";
+        return Rooms.ALL.stream()
+                .flatMap(room -> new FloorPlan(room).desks().stream().map(desk -> row(room, desk)))
+                .collect(Collectors.joining("\n", header, "\n"));
+    }
+
+    private static String row(Room room, Desk desk) {
+        boolean isRoom = desk.capacity() > 1;
+        String note = desk.isClosed() ? "Closed until the new screen is fitted." : "";
+        return Stream.<Object>of(
+                        room.branch(),
+                        room.area(),
+                        desk.label(),
+                        desk.x(),
+                        desk.y(),
+                        desk.capacity(),
+                        note,
+                        desk.kind() != 'o',
+                        desk.kind() == 'm' || desk.capacity() > 4,
+                        desk.kind() == 'a',
+                        desk.kind() == 's',
+                        desk.isAtWindow(),
+                        room.occupancy().isQuiet(),
+                        isRoom,
+                        desk.isClosed())
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
+    }
+
+    private static String hoursCsv(Building building) {
+        String branch = building.name().english();
+        return "branch,day,opens,closes\n"
+                + branch + ",Mo-Fr," + building.opens(false) + ":00," + building.closes(false) + ":00\n"
+                + branch + ",Sa-Su," + building.opens(true) + ":00," + building.closes(true) + ":00\n";
+    }
+
+    private void configure(Building building) {
+        String branch = building.name().english();
+        var request = UpdateBranchRequest.newBuilder()
+                .setBranch(branch)
+                .putAllNames(building.name().translations())
+                .setContact("desk@library.example");
+        calls.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
+        var rules = BookingRules.newBuilder()
+                .setBranch(branch)
+                .setMinutesMax(480)
+                .setCheckInEarlyMinutes(15)
+                .setHoldMinutes(5);
+        calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), rules.build());
+    }
+
+    private void configure(Room room) {
+        var plan = new FloorPlan(room);
+        var request = UpdateAreaRequest.newBuilder()
+                .setBranch(room.branch())
+                .setArea(room.area())
+                .putAllNames(room.name().translations())
+                .setFloor(room.floor())
+                .setPlan(plan.shapes());
+        calls.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
+        plan.picture()
+                .ifPresent(file -> calls.call(
+                        PictureServiceGrpc.getSetAreaPictureMethod(),
+                        SetAreaPictureRequest.newBuilder()
+                                .setBranch(room.branch())
+                                .setArea(room.area())
+                                .setContent(file)
+                                .build()));
+    }
+}

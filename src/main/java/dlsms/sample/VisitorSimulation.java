@@ -1,0 +1,137 @@
+package dlsms.sample;
+
+import dlsms.sample.StudentActions.HeldReservation;
+import dlsms.sample.Visit.Outcome;
+import dlsms.sample.Visit.Place;
+import dlsms.wire.v1.Reservation.Status;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Carries out the {@link DayPlan}: simulated users reserve, check in, take breaks, cancel or fail to show up. Not
+ * thread-safe.
+ */
+final class VisitorSimulation {
+
+    private static final Duration BREAK_DURATION = Duration.ofMinutes(18);
+
+    private final StudentActions actions;
+    private final List<Place> places;
+    private final Agenda agenda = new Agenda();
+    private final DemoActivity activity;
+    private final Instant startTime;
+
+    /** Creates a simulation that continues from the reservations of an earlier run, if any. */
+    VisitorSimulation(SampleClient calls, List<Place> places) {
+        this.actions = new StudentActions(calls);
+        this.places = places;
+        this.startTime = calls.now();
+        this.activity = new DemoActivity(actions, agenda);
+    }
+
+    /**
+     * Seats the users who should be present now, starting with the first room. {@link #runUntil} performs all later
+     * actions.
+     */
+    void begin() {
+        actions.waitlist().stream()
+                .filter(entry -> SampleStudents.isSimulated(entry.getStudentId()))
+                .forEach(actions::leaveWaitlist);
+        var booked = new ExistingReservations(
+                actions.calls(), startTime.minus(Duration.ofDays(1)), startTime.plus(Duration.ofDays(3)));
+        LocalDate today = DayPlan.day(startTime);
+        DayPlan.visits(places, today.minusDays(1), today.plusDays(2))
+                .filter(visit -> visit.end().isAfter(startTime))
+                .sorted(Comparator.comparing((Visit visit) -> visit.start().isAfter(startTime))
+                        .thenComparing(visit -> visit.place().room() != Rooms.FIRST))
+                .forEach(visit -> booked.find(visit)
+                        .ifPresentOrElse(existing -> resume(visit, existing, booked), () -> plan(visit)));
+        planAhead(today.plusDays(3));
+        activity.begin();
+    }
+
+    /** Performs the actions that are due by {@code until}. */
+    void runUntil(Instant until) {
+        agenda.runUntil(until);
+    }
+
+    private void planAhead(LocalDate day) {
+        agenda.schedule(day.atStartOfDay(DayPlan.ZONE).toInstant().minus(DayPlan.AHEAD_MAX), () -> {
+            DayPlan.visits(places, day, day).forEach(this::plan);
+            planAhead(day.plusDays(1));
+        });
+    }
+
+    private void plan(Visit visit) {
+        if (!visit.showsUp() && visit.decidedAt().isBefore(startTime)) {
+            return;
+        }
+        if (visit.start().isBefore(startTime)) {
+            actions.reserve(visit).ifPresent(reservation -> scheduleOutcome(visit, reservation));
+        } else if (visit.isWalkIn()) {
+            agenda.schedule(
+                    visit.start(),
+                    () -> actions.sitDown(visit.studentId(), visit.place().seat(), visit.end())
+                            .ifPresent(reservation -> scheduleStay(visit, reservation)));
+        } else {
+            agenda.schedule(
+                    visit.bookedAt(),
+                    () -> actions.reserve(visit).ifPresent(reservation -> scheduleOutcome(visit, reservation)));
+        }
+    }
+
+    private void resume(Visit visit, ExistingReservations.Entry existing, ExistingReservations booked) {
+        var reservation = new HeldReservation(
+                existing.id(), existing.studentId(), visit.place().seat(), existing.end());
+        if (existing.status() == Status.CONFIRMED) {
+            scheduleOutcome(visit, reservation);
+        } else if (existing.status() == Status.CHECKED_IN) {
+            scheduleStay(visit, reservation);
+        } else if (existing.status() == Status.COMPLETED && visit.place().room() == Rooms.FIRST) {
+            booked.successor(visit)
+                    .map(next -> new HeldReservation(next.id(), next.studentId(), reservation.seat(), next.end()))
+                    .or(() -> actions.sitDown(activity.nextPerson(), reservation.seat(), visit.end()))
+                    .ifPresent(activity::seated);
+        }
+    }
+
+    private void scheduleOutcome(Visit visit, HeldReservation reservation) {
+        if (visit.outcome() == Outcome.CANCELLED) {
+            agenda.schedule(visit.decidedAt(), () -> actions.cancel(reservation));
+        } else if (visit.showsUp() && visit.decidedAt().isBefore(startTime)) {
+            arrive(visit, reservation);
+        } else if (visit.showsUp()) {
+            agenda.schedule(visit.decidedAt(), () -> arrive(visit, reservation));
+        }
+        if (visit.groupSize() > 1 && reservation.id() % 3 == 0 && visit.start().isAfter(startTime)) {
+            actions.joinWaitlist(activity.nextPerson(), reservation.seat(), visit.start(), visit.end())
+                    .ifPresent(entry -> agenda.schedule(visit.decidedAt(), () -> actions.leaveWaitlist(entry)));
+        }
+    }
+
+    private void arrive(Visit visit, HeldReservation reservation) {
+        if (actions.checkIn(reservation)) {
+            scheduleStay(visit, reservation);
+        }
+    }
+
+    /** Simulates a user's stay. Half of the users who stay for two hours or more take a break. */
+    private void scheduleStay(Visit visit, HeldReservation reservation) {
+        if (visit.place().room() == Rooms.FIRST) {
+            activity.seated(reservation);
+        }
+        long seconds = Duration.between(visit.start(), visit.end()).toSeconds();
+        Instant breakStart =
+                visit.start().plusSeconds(new Random(reservation.id()).nextLong(seconds / 3, seconds * 2 / 3));
+        if (seconds >= 7_200
+                && reservation.id() % 2 == 0
+                && breakStart.plus(BREAK_DURATION).isAfter(actions.calls().now())) {
+            agenda.schedule(breakStart, () -> actions.stepAway(reservation));
+            agenda.schedule(breakStart.plus(BREAK_DURATION), () -> actions.checkIn(reservation));
+        }
+    }
+}

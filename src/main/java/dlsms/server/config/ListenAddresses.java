@@ -1,0 +1,72 @@
+package dlsms.server.config;
+
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Optional;
+
+/**
+ * The local addresses on which the ports listen. Each is empty if its option is not set.
+ *
+ * @param all the default address, for ports without their own option
+ * @param peers the address for the peer port, whose callers can act as nodes
+ * @param http the address for the HTTP port, which monitoring uses
+ */
+public record ListenAddresses(Optional<String> all, Optional<String> peers, Optional<String> http) {
+
+    String grpcHost() {
+        return all.orElse(NodeOption.BIND.defaultValue());
+    }
+
+    String httpHost() {
+        return http.orElseGet(this::grpcHost);
+    }
+
+    /** @param advertised this node's advertised address */
+    String peerHost(String advertised) {
+        return peers.or(() -> all).orElse(advertised);
+    }
+
+    /**
+     * Returns the host on which the peer port listens. Prefers this node's address in the membership to a wildcard, if
+     * that address is local, so that the port is not open on other interfaces.
+     */
+    String peerHost(String advertised, Optional<String> memberHost) {
+        String host = peerHost(advertised);
+        return peers.isEmpty() && isWildcard(host)
+                ? memberHost.filter(ListenAddresses::isLocalAddress).orElse(host)
+                : host;
+    }
+
+    /** Returns whether the peer port listens on all interfaces although {@code --peer-bind} is not set. */
+    public boolean exposesPeerPortImplicitly(String host) {
+        return peers.isEmpty() && isWildcard(host);
+    }
+
+    private static boolean isWildcard(String host) {
+        return parseLiteral(host).filter(InetAddress::isAnyLocalAddress).isPresent();
+    }
+
+    // Returns whether the host is a numeric address of this machine. Names don't count, because they may resolve
+    // differently on other machines.
+    private static boolean isLocalAddress(String host) {
+        return parseLiteral(host)
+                .filter(address -> !address.isAnyLocalAddress())
+                .filter(address -> {
+                    try {
+                        return NetworkInterface.getByInetAddress(address) != null;
+                    } catch (SocketException e) {
+                        return false;
+                    }
+                })
+                .isPresent();
+    }
+
+    private static Optional<InetAddress> parseLiteral(String host) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(host));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

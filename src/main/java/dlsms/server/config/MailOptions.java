@@ -1,0 +1,80 @@
+package dlsms.server.config;
+
+import dlsms.feature.messages.mail.EhloName;
+import dlsms.feature.messages.mail.MailSettings;
+import dlsms.net.tls.ServerTrust;
+import dlsms.server.exit.FatalCondition;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** Reads the mail server options. */
+final class MailOptions {
+
+    private static final int MAILS_PER_HOUR_MAX = 1_000_000;
+
+    private static final List<NodeOption> DEPENDENT_OPTIONS = List.of(
+            NodeOption.MAIL_PASSWORD_FILE,
+            NodeOption.MAIL_FROM,
+            NodeOption.MAIL_REPLY_TO,
+            NodeOption.MAIL_BOUNCES,
+            NodeOption.MAIL_BOUNCES_PASSWORD_FILE,
+            NodeOption.MAIL_CA,
+            NodeOption.MAIL_EHLO,
+            NodeOption.MAIL_PER_HOUR,
+            NodeOption.OPERATOR_EMAIL);
+
+    private final ConfigReader reader;
+
+    MailOptions(ConfigReader reader) {
+        this.reader = reader;
+    }
+
+    /** Returns the email settings, or empty if no mail server is configured. */
+    Optional<MailSettings> read() {
+        Optional<MailSettings.Server> server = reader.parse(NodeOption.MAIL_SERVER, MailSettings.Server::parse);
+        if (server.isEmpty()) {
+            DEPENDENT_OPTIONS.stream()
+                    .filter(option -> reader.value(option).isPresent())
+                    .findFirst()
+                    .ifPresent(option -> {
+                        throw FatalCondition.usage(option.flag() + " needs " + NodeOption.MAIL_SERVER.flag());
+                    });
+        }
+        return server.map(this::settings);
+    }
+
+    private MailSettings settings(MailSettings.Server server) {
+        String from = reader.value(NodeOption.MAIL_FROM)
+                .orElseThrow(() ->
+                        FatalCondition.usage(NodeOption.MAIL_SERVER.flag() + " needs " + NodeOption.MAIL_FROM.flag()));
+        try {
+            return new MailSettings(
+                    server,
+                    reader.password(NodeOption.MAIL_PASSWORD_FILE, NodeOption.MAIL_SERVER),
+                    from,
+                    reader.value(NodeOption.MAIL_REPLY_TO),
+                    reader.parse(
+                                    NodeOption.MAIL_CA,
+                                    file -> ServerTrust.fromFile(ConfigReader.path(NodeOption.MAIL_CA, file)))
+                            .map(SSLContext::getSocketFactory),
+                    reader.number(NodeOption.MAIL_PER_HOUR, 1, MAILS_PER_HOUR_MAX),
+                    mailbox(),
+                    new EhloName(
+                            reader.value(NodeOption.MAIL_EHLO),
+                            SignInOptions.site(reader).map(URI::getHost)),
+                    reader.value(NodeOption.OPERATOR_EMAIL));
+        } catch (IllegalArgumentException e) {
+            throw FatalCondition.usage("--mail-server and its options: " + e.getMessage());
+        }
+    }
+
+    private Optional<MailSettings.Mailbox> mailbox() {
+        Optional<String> password = reader.password(NodeOption.MAIL_BOUNCES_PASSWORD_FILE, NodeOption.MAIL_BOUNCES);
+        String missing = NodeOption.MAIL_BOUNCES.flag() + " needs " + NodeOption.MAIL_BOUNCES_PASSWORD_FILE.flag();
+        return reader.parse(NodeOption.MAIL_BOUNCES, MailSettings.Server::parseMailbox)
+                .map(server ->
+                        new MailSettings.Mailbox(server, password.orElseThrow(() -> FatalCondition.usage(missing))));
+    }
+}

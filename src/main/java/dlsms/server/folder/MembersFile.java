@@ -1,0 +1,47 @@
+package dlsms.server.folder;
+
+import dlsms.engine.node.Node;
+import dlsms.server.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a running node's {@link KnownMembers} file up to date. Confined to one thread. */
+public final class MembersFile {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);
+
+    private final ServerConfig config;
+    private final Node node;
+    private final Supplier<Optional<String>> cluster;
+    private String lastWritten = "";
+
+    public MembersFile(ServerConfig config, Node node, Supplier<Optional<String>> cluster) {
+        this.config = config;
+        this.node = node;
+        this.cluster = cluster;
+    }
+
+    /** Rewrites the file if the members have changed. Called periodically. */
+    public void writeIfChanged() {
+        String text = KnownMembers.of(
+                        config, cluster.get(), node.status().membership().membership())
+                .format();
+        if (text.equals(lastWritten)) {
+            return;
+        }
+        lastWritten = text; // a failed write is retried at the next change
+        Path file = config.data().resolve(KnownMembers.FILE_NAME);
+        try {
+            Path temporary = Files.writeString(file.resolveSibling(KnownMembers.FILE_NAME + ".new"), text);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            LOG.warn("event=members-file-failed file={} why=\"{}\"", file, e.toString());
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dlsms.server.metrics;
+
+import dlsms.integration.auth.AttemptLimiter;
+import dlsms.net.gate.Limit;
+import dlsms.net.gate.Permits;
+import dlsms.service.Sessions;
+import dlsms.service.grpc.GrpcApi;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.ToDoubleFunction;
+
+/** Connection, call and refusal metrics for the public port; see {@link MetricDescriptions}. */
+public final class GateMetrics {
+
+    private final MeterRegistry registry;
+    private final GrpcApi api;
+    private final AttemptLimiter attempts;
+
+    private GateMetrics(MeterRegistry registry, GrpcApi api, AttemptLimiter attempts) {
+        this.registry = registry;
+        this.api = api;
+        this.attempts = attempts;
+    }
+
+    public static void register(MeterRegistry registry, GrpcApi api, AttemptLimiter attempts, Sessions sessions) {
+        var metrics = new GateMetrics(registry, api, attempts);
+        metrics.registerUsage();
+        metrics.registerRefusals();
+        FunctionCounter.builder("dlsms.sessions.renewed", sessions, Sessions::renewals)
+                .register(registry);
+    }
+
+    private void registerUsage() {
+        gauge("dlsms.grpc.takes.calls", a -> a.acceptsCalls() ? 1 : 0);
+        permitGauge("dlsms.grpc.calls.open", Permits::calls);
+        permitGauge("dlsms.grpc.watches.open", Permits::watches);
+        permitGauge("dlsms.grpc.live.open", Permits::liveStreams);
+        permitGauge("dlsms.grpc.connections", Permits::connections);
+        permitGauge("dlsms.grpc.addresses", Permits::addresses);
+        permitGauge("dlsms.grpc.bytes.held", Permits::bytesHeld);
+    }
+
+    private void registerRefusals() {
+        for (Limit limit : Limit.values()) {
+            registerRefusals(limit.text(), a -> a.gate().permits().refusals(limit));
+        }
+        for (AttemptLimiter.Limit limit : AttemptLimiter.Limit.values()) {
+            registerRefusals(limit.apiName(), a -> attempts.refusalCount(limit));
+        }
+        FunctionCounter.builder("dlsms.grpc.requests.unreadable", api, GrpcApi::unreadableRequests)
+                .register(registry);
+    }
+
+    private void registerRefusals(String limit, ToDoubleFunction<GrpcApi> value) {
+        FunctionCounter.builder("dlsms.grpc.refused", api, value)
+                .tag("limit", limit)
+                .register(registry);
+    }
+
+    private void permitGauge(String name, ToDoubleFunction<Permits> value) {
+        gauge(name, a -> value.applyAsDouble(a.gate().permits()));
+    }
+
+    private void gauge(String name, ToDoubleFunction<GrpcApi> value) {
+        Gauge.builder(name, api, value).register(registry);
+    }
+}

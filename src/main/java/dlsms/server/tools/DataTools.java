@@ -1,0 +1,177 @@
+package dlsms.server.tools;
+
+import dlsms.core.backup.BackupInfo;
+import dlsms.core.backup.BackupReader;
+import dlsms.core.backup.PostBackupErasures;
+import dlsms.core.backup.Restore;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.FolderVerification;
+import dlsms.core.storage.WrongDataFolderException;
+import dlsms.engine.raft.NodeId;
+import dlsms.server.config.HostPort;
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FailureExplainer;
+import dlsms.server.exit.FatalCondition;
+import dlsms.server.folder.DataFolder;
+import dlsms.server.folder.OperatorToken;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Operations on backups and on the data folder of a stopped node. Failures are reported as {@link FatalCondition}. */
+public final class DataTools {
+
+    private DataTools() {}
+
+    /**
+     * The result of a verification.
+     *
+     * @param lines a human-readable report
+     */
+    public record VerificationResult(List<String> lines, boolean isValid) {}
+
+    /** Verifies the folder without changing anything. */
+    public static VerificationResult verify(Path data) {
+        try {
+            FolderVerification.Report report = FolderVerification.verify(data, CommandCodec::decode);
+            return new VerificationResult(report.lines(), report.isHealthy());
+        } catch (WrongDataFolderException e) {
+            throw FatalCondition.usage(e.getMessage());
+        } catch (RuntimeException e) {
+            throw FailureExplainer.explain(e);
+        }
+    }
+
+    /** Reads and verifies a whole backup, and returns its description. */
+    public static String checkBackup(Path file) {
+        return readBackup(file, input -> {
+            var reader = new BackupReader(input);
+            reader.verify();
+            return describe(reader.info());
+        });
+    }
+
+    /**
+     * The restore options.
+     *
+     * @param id the node's name; empty to use the name of the node that made the backup
+     * @param peerAddress the node's peer address; empty for a single-node cluster
+     * @param overwrite whether existing data in the folder may be replaced
+     */
+    public record RestoreOptions(
+            Path file, Path data, Optional<String> id, Optional<String> peerAddress, boolean overwrite) {}
+
+    /** Restores a backup as the first node of a new cluster, and returns a human-readable summary. */
+    public static String restore(RestoreOptions options) {
+        return restoreWith(options, new Restore.KeyOptions(false, List.of()));
+    }
+
+    private static String restoreWith(RestoreOptions options, Restore.KeyOptions secrets) {
+        NodeId id = parseNodeId(options.id().orElseGet(() -> sourceNodeOf(options.file())));
+        String address = options.peerAddress()
+                .map(text -> HostPort.parse("--peer-address", text).toString())
+                .orElse("");
+        return readBackup(options.file(), input -> {
+            DataFolder.create(options.data());
+            var target = new Restore.Target(options.data(), id, address, options.overwrite());
+            Restore.Summary result = Restore.into(target, input, secrets);
+            // Otherwise the node would report READY before it has replaced the old cluster's token.
+            options.data().resolve(OperatorToken.FILE_NAME).toFile().delete();
+            return "cluster " + result.cluster() + " with node " + id + " in " + options.data() + ", of a backup of "
+                    + describe(result.backup()) + "\n" + describeNextIds(result.applied()) + "\n"
+                    + RestoreReport.of(result, secrets.withdrawAll());
+        });
+    }
+
+    /**
+     * Restores a backup, and makes the new cluster erase again any accounts that were erased after the backup was
+     * taken. Keys that were withdrawn after the backup stay withdrawn.
+     *
+     * @param erasuresFrom the data folder of a stopped node that has recorded these erasures; if empty, they are read
+     *     from the data being replaced
+     */
+    public static String restore(RestoreOptions options, Optional<Path> erasuresFrom) {
+        return restore(options, erasuresFrom, false);
+    }
+
+    /** @param renewSecrets whether all keys of the old cluster are withdrawn */
+    public static String restore(RestoreOptions options, Optional<Path> erasuresFrom, boolean renewSecrets) {
+        Path source = erasuresFrom.orElse(options.data());
+        Optional<PostBackupErasures> known = readErasures(source, options.file());
+        if (known.isEmpty() && erasuresFrom.isPresent()) {
+            checkBackup(options.file()); // the cause may be the backup rather than the folder
+            throw FatalCondition.usage("--erasures-from: " + erasuresFrom.get()
+                    + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
+        }
+        List<Path> folders = Stream.of(source, options.data()).distinct().toList();
+        String restored = restoreWith(options, new Restore.KeyOptions(renewSecrets, folders));
+        if (known.isEmpty()) {
+            return restored + "\nerasures after the backup are not known: repeat them, or restore with --erasures-from";
+        }
+        return restored + "\naccounts that were erased after the backup and are erased again at the start: "
+                + known.get().writePending(options.data());
+    }
+
+    // Reads the erasures made after the backup from a data folder. Ignores an unreadable folder, because corruption is
+    // a common reason for a restore.
+    private static Optional<PostBackupErasures> readErasures(Path data, Path backup) {
+        try {
+            return PostBackupErasures.find(data, readBackup(backup, input -> new BackupReader(input).info()));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    static String describeNextIds(AppliedState applied) {
+        var last = applied.lastIds();
+        return "what was given out after that does not come to mean something else: the log goes on after index "
+                + applied.position().index() + ", reservations after number " + last.reservation()
+                + ", waitlist entries after " + last.waitlist() + ", users after " + last.user() + ", seats after "
+                + last.seat();
+    }
+
+    private static String sourceNodeOf(Path file) {
+        return readBackup(file, input -> new BackupReader(input).info().node());
+    }
+
+    private static NodeId parseNodeId(String text) {
+        try {
+            return new NodeId(text);
+        } catch (IllegalArgumentException e) {
+            throw FatalCondition.usage("--id: " + e.getMessage());
+        }
+    }
+
+    private static String describe(BackupInfo info) {
+        return "cluster " + info.clusterId() + " at index " + info.base().index() + ", made by " + info.node() + " at "
+                + info.createdAt();
+    }
+
+    private static <R> R readBackup(Path file, Function<InputStream, R> action) {
+        try (var input = new BufferedInputStream(Files.newInputStream(file))) {
+            return action.apply(input);
+        } catch (CorruptDataException e) {
+            throw new FatalCondition(ExitCode.BACKUP_UNREADABLE, file + ": " + e.getMessage(), e);
+        } catch (WrongDataFolderException e) {
+            throw new FatalCondition(
+                    ExitCode.ALREADY_THERE,
+                    e.getMessage() + ": name a new folder, or rename this one and keep it (--force deletes its data)",
+                    e);
+        } catch (NoSuchFileException e) {
+            throw FatalCondition.usage("no such file: " + file);
+        } catch (IOException e) {
+            throw new FatalCondition(ExitCode.BACKUP_UNREADABLE, "can't read " + file + ": " + e, e);
+        } catch (RuntimeException e) {
+            throw FailureExplainer.explain(e);
+        }
+    }
+}

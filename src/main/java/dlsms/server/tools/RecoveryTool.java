@@ -1,0 +1,126 @@
+package dlsms.server.tools;
+
+import dlsms.core.backup.Recovery;
+import dlsms.core.model.Policy;
+import dlsms.core.statemachine.LibraryMachine;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.LibraryStore;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksLogStore;
+import dlsms.core.storage.StoppedNodeSummary;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogReadRequest;
+import dlsms.engine.raft.NodeId;
+import dlsms.server.exit.FailureExplainer;
+import dlsms.server.exit.FatalCondition;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The recovery steps that an operator runs on each surviving node after a majority has been permanently lost. */
+public final class RecoveryTool {
+
+    private static final int READ_BYTES_MAX = 4 << 20;
+
+    private final Path dataDir;
+    private final StoppedNodeSummary node;
+
+    /**
+     * Reads the data of the stopped node.
+     *
+     * @throws FatalCondition if it can't be read, or the node is running
+     */
+    public RecoveryTool(Path dataDir) {
+        this.dataDir = dataDir;
+        this.node = FailureExplainer.run(() -> StoppedNodeSummary.of(dataDir));
+        if (node.node().isEmpty() || node.cluster().isEmpty()) {
+            throw FatalCondition.usage(
+                    "data folder " + dataDir + " knows no cluster yet: there is nothing to go on with");
+        }
+    }
+
+    /** Returns this node's entry for the {@code --survivors} option. */
+    public String position() {
+        return node.node() + "=" + node.last();
+    }
+
+    /** Returns a human-readable description of the node's cluster and members. */
+    public List<String> describeCluster() {
+        return List.of(
+                "cluster " + node.cluster().orElseThrow(),
+                "members " + node.members(),
+                "nothing was changed: give this first line and those of all other survivors to --survivors,"
+                        + " with commas");
+    }
+
+    /**
+     * The planned recovery of this node.
+     *
+     * @param lines a description to show before the operator confirms
+     * @param done whether the recovery has already been carried out
+     */
+    public record Plan(Survivors survivors, String cluster, List<String> lines, boolean done) {}
+
+    /**
+     * Plans the recovery without changing anything.
+     *
+     * @throws FatalCondition if the list of survivors is invalid
+     */
+    public Plan plan(String survivorsText) {
+        Survivors survivors = Survivors.parse(survivorsText);
+        boolean done = node.formerClusters().stream()
+                .anyMatch(former -> node.cluster().orElseThrow().equals(survivors.newClusterId(former)));
+        if (done) {
+            return new Plan(
+                    survivors, node.cluster().orElseThrow(), List.of("this was done already: start the node"), true);
+        }
+        survivors.findObstacle(node).ifPresent(objection -> {
+            throw FatalCondition.usage(objection);
+        });
+        String cluster = survivors.newClusterId(node.cluster().orElseThrow());
+        NodeId newest = survivors.newest();
+        String role = isNewest(survivors)
+                ? node.node() + " has the newest log and goes on with all that it has"
+                : newest + " has the newest log and goes on; " + node.node() + " gets everything from it";
+        return new Plan(
+                survivors,
+                cluster,
+                List.of(
+                        role + ", in cluster " + cluster + " of "
+                                + survivors.lastPositions().keySet(),
+                        "given up for good: " + survivors.excludedMembers(node.members())
+                                + "; what was acknowledged and only they had is lost"),
+                false);
+    }
+
+    private boolean isNewest(Survivors survivors) {
+        return survivors.newest().value().equals(node.node());
+    }
+
+    /** Carries out the plan and returns a human-readable summary. */
+    public String execute(Plan plan) {
+        return FailureExplainer.run(() -> {
+            if (!isNewest(plan.survivors())) {
+                Recovery.recoverAsFollower(dataDir, node, plan.cluster());
+                return "start " + node.node() + " as usual, once "
+                        + plan.survivors().newest() + " runs";
+            }
+            AppliedState applied = Recovery.recoverAsLeader(
+                    dataDir,
+                    node,
+                    plan.cluster(),
+                    plan.survivors().newMembership(node.members()),
+                    RecoveryTool::applyAll);
+            return DataTools.describeNextIds(applied) + "\nstart " + node.node() + " as usual";
+        });
+    }
+
+    private static void applyAll(RocksDatabase database) {
+        var log = new RocksLogStore(database);
+        var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+        List<LogEntry> entries = log.read(new LogReadRequest(machine.appliedIndex() + 1, READ_BYTES_MAX));
+        while (!entries.isEmpty()) {
+            machine.apply(entries);
+            entries = log.read(new LogReadRequest(machine.appliedIndex() + 1, READ_BYTES_MAX));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dlsms.service;
+
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.rules.LibraryRules;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The result of a dry run of a command against the current state.
+ *
+ * @param refusal the reason for refusing the command, or empty if it would be accepted
+ */
+public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
+
+    /**
+     * Returns the first command that would be accepted, assuming a proof of presence is given. If there is none,
+     * returns the first command with its refusal. Doesn't change the state.
+     */
+    public static DryRun firstAccepted(
+            Gateway gateway, LibraryState state, Actor actor, Instant now, List<? extends LibraryCommand> commands) {
+        var rules = new LibraryRules(gateway.machine().policy());
+        Optional<DryRun> first = Optional.empty();
+        for (LibraryCommand command : commands) {
+            Optional<Failure> refusal = gateway.checkLevel(command.requiredLevel())
+                    .or(() -> rules.decide(state, actor, now, command).outcome() instanceof Outcome.Rejected rejection
+                            ? Optional.of(new Failure.Rejected(rejection))
+                            : Optional.empty());
+            var dryRun = new DryRun(command, refusal);
+            if (dryRun.isAcceptedWithPresence()) {
+                return dryRun;
+            }
+            first = first.or(() -> Optional.of(dryRun));
+        }
+        return first.orElseThrow();
+    }
+
+    /**
+     * Returns whether the command would be accepted, assuming a proof of presence is given. The rules check presence
+     * last.
+     */
+    public boolean isAcceptedWithPresence() {
+        return refusal.stream()
+                .allMatch(failure -> failure instanceof Failure.Rejected(Outcome.Rejected rejection)
+                        && Set.of(Refusal.NETWORK_NEEDED, Refusal.CODE_NEEDED, Refusal.DESK_NEEDED)
+                                .contains(rejection.refusal()));
+    }
+}

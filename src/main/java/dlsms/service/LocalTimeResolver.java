@@ -1,0 +1,48 @@
+package dlsms.service;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Finds the time zone of the seat or branch that a request refers to. Times without a zone are interpreted in that
+ * zone. Thread-safe.
+ */
+public final class LocalTimeResolver {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Gateway gateway;
+
+    public LocalTimeResolver(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** The seat, reservation and branch that a request names. The first one that exists determines the time zone. */
+    public record Subject(Optional<SeatId> seat, Optional<ReservationId> reservation, Optional<String> branch) {}
+
+    /** Returns a function that converts the subject's local time to an instant. Uses UTC if no time zone is set. */
+    public CompletableFuture<Result<Function<LocalDateTime, Instant>>> forSubject(Subject subject) {
+        return gateway.read(Call.bySystem("", TIMEOUT), state -> {
+            Scope place = place(state, subject);
+            return state.calendars().at(place).zone()::toInstant;
+        });
+    }
+
+    private static Scope place(LibraryState state, Subject subject) {
+        return subject.seat()
+                .or(() -> subject.reservation().flatMap(state::reservation).map(Reservation::seat))
+                .flatMap(state::seat)
+                .map(Scope::of)
+                .or(() -> subject.branch().flatMap(name -> state.places().find(new Scope(name, ""))))
+                .orElse(Scope.ALL);
+    }
+}

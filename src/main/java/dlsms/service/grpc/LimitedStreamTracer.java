@@ -1,0 +1,113 @@
+package dlsms.service.grpc;
+
+import dlsms.net.gate.HttpStream;
+import dlsms.net.gate.Permit;
+import dlsms.service.Failure;
+import dlsms.service.methods.MethodRule;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
+
+/** Counts one stream of the public port against the limits. Called from several threads. */
+final class LimitedStreamTracer extends ServerStreamTracer {
+
+    private final StreamInfo info;
+    private final Permit permit;
+    private final MethodRule.Time time;
+    private final Optional<Deadline> deadline;
+    private final ScheduledExecutorService timer;
+    private volatile Optional<Context.CancellableContext> context = Optional.empty();
+    private long wireBytes; // of the current request, like the next field; used only by the I/O thread
+    private long uncompressedBytes;
+
+    /** @param deadline the time at which to end the stream, or empty if something else ends it */
+    LimitedStreamTracer(
+            StreamInfo info, MethodRule.Time time, Optional<Deadline> deadline, ScheduledExecutorService timer) {
+        this.info = info;
+        this.permit = info.admission().permit();
+        this.time = time;
+        this.deadline = deadline;
+        this.timer = timer;
+    }
+
+    // Adds the deadline to the stream's context. gRPC ends the stream when that deadline passes, whatever the stream's
+    // state.
+    @Override
+    public Context filterContext(Context parent) {
+        Context withInfo = parent.withValue(StreamInfo.KEY, info);
+        Context.CancellableContext limited =
+                deadline.map(moment -> withInfo.withDeadline(moment, timer)).orElseGet(withInfo::withCancellation);
+        context = Optional.of(limited);
+        return limited;
+    }
+
+    @Override
+    public void inboundMessage(int number) {
+        wireBytes = 0;
+        uncompressedBytes = 0;
+    }
+
+    @Override
+    public void inboundWireSize(long delta) {
+        wireBytes += delta;
+        addBytes(delta);
+        checkSize(wireBytes);
+        if (permit.isTooLarge()) {
+            info.admission().stream().ifPresent(this::abort);
+        }
+    }
+
+    @Override
+    public void inboundUncompressedSize(long delta) {
+        uncompressedBytes += delta;
+        if (time == MethodRule.Time.UPLOAD && uncompressedBytes > wireBytes) {
+            addBytes(Math.min(delta, uncompressedBytes - wireBytes));
+        }
+        checkSize(uncompressedBytes);
+    }
+
+    // Throws into gRPC's deframer, which then ends the call as it does for its own limit on size.
+    private void checkSize(long bytes) {
+        if (time == MethodRule.Time.UPLOAD) {
+            permit.exceededByteLimit().ifPresent(limit -> {
+                permit.release(); // at once, so that competing uploads are not refused too
+                throw GrpcErrors.of(Failure.Busy.of(limit));
+            });
+        } else if (bytes > GrpcLimits.REQUEST_BYTES_MAX) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("gRPC message exceeds maximum size " + GrpcLimits.REQUEST_BYTES_MAX + ": " + bytes)
+                    .asRuntimeException();
+        }
+    }
+
+    // Resets the stream and cancels its context. gRPC doesn't notice a reset by the server, and would otherwise keep
+    // the partial request in memory.
+    private void abort(HttpStream stream) {
+        stream.onEnd(() -> context.ifPresent(limited -> limited.cancel(new TimeoutException("broken off"))));
+        stream.reset();
+    }
+
+    @Override
+    public void outboundWireSize(long delta) {
+        addBytes(delta);
+    }
+
+    private void addBytes(long delta) {
+        // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
+        if (time != MethodRule.Time.HOUR) {
+            permit.addBytes(delta);
+        }
+    }
+
+    // Releases the permit. gRPC doesn't call this method if it refuses the headers; in that case Gate releases the
+    // permit when the HTTP/2 stream ends.
+    @Override
+    public void streamClosed(Status status) {
+        permit.release();
+        context.ifPresent(limited -> limited.cancel(null));
+    }
+}

@@ -1,0 +1,82 @@
+package dlsms.service.grpc;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Message;
+import dlsms.service.Failure;
+import dlsms.service.Result;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Handles {@code update_mask}, which selects the fields that an update request changes. Without a mask, the fields that
+ * are set are changed.
+ */
+public final class UpdateMasks {
+
+    private static final String MASK_FIELD = "update_mask";
+
+    private UpdateMasks() {}
+
+    /** Checks that an update changes only the given field, and returns the new values. */
+    public static <M extends Message> Result<M> requireOnly(String field, FieldMask mask, M values) {
+        return changedFields(List.of(field), mask, values).map(named -> values);
+    }
+
+    /**
+     * Returns the fields that an update changes, in the order of {@code changeable}. Fails if there are none, or if any
+     * is not changeable.
+     */
+    public static Result<List<String>> changedFields(List<String> changeable, FieldMask mask, Message values) {
+        List<String> named = mask.getPathsCount() > 0
+                ? mask.getPathsList()
+                : values.getAllFields().keySet().stream()
+                        .map(FieldDescriptor::getName)
+                        .toList();
+        return !named.isEmpty() && changeable.containsAll(named)
+                ? Result.ok(changeable.stream().filter(named::contains).toList())
+                : notChangeable(changeable, named);
+    }
+
+    /**
+     * Applies the mask of a request whose top-level fields are the new values. Clears the fields that the mask doesn't
+     * name. A field that the mask names but the request doesn't set gets its default value.
+     */
+    @SuppressWarnings("unchecked") // a message's builder builds the same type
+    public static <M extends Message> Result<M> apply(M request) {
+        FieldDescriptor maskField = request.getDescriptorForType().findFieldByName(MASK_FIELD);
+        List<String> named = ((FieldMask) request.getField(maskField)).getPathsList();
+        if (named.isEmpty()) {
+            return Result.ok(request);
+        }
+        List<FieldDescriptor> changeable = request.getDescriptorForType().getFields().stream()
+                .filter(field -> (field.hasPresence() || field.isMapField()) && !field.equals(maskField))
+                .toList();
+        List<String> names = changeable.stream().map(FieldDescriptor::getName).toList();
+        List<String> others =
+                named.stream().filter(Predicate.not(names::contains)).toList();
+        if (!others.isEmpty()) {
+            return notChangeable(names, others);
+        }
+        Message.Builder masked = request.toBuilder();
+        for (FieldDescriptor field : changeable) {
+            if (!named.contains(field.getName())) {
+                masked.clearField(field);
+            } else if (field.isMapField()) {
+                continue; // a map changes only the keys that it contains
+            } else if (!request.hasField(field) && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+                return Result.failed(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE, field.getName(), field.getName() + " can't be empty"));
+            } else if (!request.hasField(field)) {
+                masked.setField(field, request.getField(field)); // sets the default value
+            }
+        }
+        return Result.ok((M) masked.build());
+    }
+
+    private static <M> Result<M> notChangeable(List<String> changeable, List<String> named) {
+        String text = "only " + String.join(", ", changeable) + " can be changed"
+                + (named.isEmpty() ? ", and nothing is given" : ", not " + named);
+        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, MASK_FIELD, text));
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * What all use cases share: access to the node, input checks, permissions and errors.
+ *
+ * <p>Start with {@link Gateway}. A use case takes a {@link Call} and returns a {@link Result}.
+ */
+package dlsms.service;

@@ -1,0 +1,111 @@
+package dlsms.core.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.NamedField;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.Library;
+import dlsms.wire.command.ChangeUser;
+import dlsms.wire.command.Standing;
+import dlsms.wire.v1.UpdateUserRequest;
+import dlsms.wire.v1.User;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ProfileTest {
+
+    private static final UserId ANN = new UserId(1);
+
+    private final Library library = Library.open();
+
+    private Outcome change(ProfileField field, String text) {
+        return library.does(new LibraryCommand.ChangeUser(ANN, UserChange.NONE.with(field, Optional.of(text))));
+    }
+
+    private Profile profile() {
+        return library.state.user(ANN).orElseThrow().details().profile();
+    }
+
+    /** Records, commands and the API look up each field by its name. */
+    @ParameterizedTest
+    @EnumSource(ProfileField.class)
+    @EnumSource(AccountFlag.class)
+    void eachProfileFieldExistsInTheProtobufMessages(NamedField field) {
+        Stream.of(
+                        Standing.getDescriptor(),
+                        ChangeUser.getDescriptor(),
+                        User.getDescriptor(),
+                        UpdateUserRequest.getDescriptor())
+                .forEach(message -> assertThat(message.findFieldByName(field.field()))
+                        .as("%s.%s", message.getName(), field.field())
+                        .isNotNull());
+    }
+
+    @Test
+    void profileTextIsKeptUntilItIsCleared() {
+        change(ProfileField.EMAIL, " ann@uni.example ");
+        change(ProfileField.LANGUAGE, "DE");
+        assertThat(profile().get(ProfileField.EMAIL)).isEqualTo("ann@uni.example");
+        assertThat(profile().get(ProfileField.LANGUAGE)).isEqualTo("de");
+        change(ProfileField.EMAIL, "");
+        change(ProfileField.LANGUAGE, "");
+        assertThat(profile()).isEqualTo(Profile.EMPTY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void flagIsKeptUntilItIsCleared(AccountFlag flag) {
+        long without = library.state.hash();
+        library.does(new LibraryCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(true))));
+        assertThat(library.state.hash()).isNotEqualTo(without);
+        change(ProfileField.CARD, "4711");
+        assertThat(library.state.user(ANN).orElseThrow().details().flags()).containsExactly(flag);
+        library.does(new LibraryCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(false))));
+        assertThat(library.state.user(ANN).orElseThrow().details().flags()).isEmpty();
+    }
+
+    @Test
+    void newerProfileFieldsNeedLevelTwo() {
+        var mail = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
+        var both = mail.with(ProfileField.CARD, Optional.of("4711"));
+        assertThat(new LibraryCommand.ChangeUser(ANN, mail).requiredLevel()).isEqualTo(Level.TWO);
+        var list = new LibraryCommand.ImportUsers(List.of(new LibraryCommand.UserRow("S1", both, "")), 1);
+        assertThat(list.requiredLevel()).isEqualTo(Level.ONE);
+        assertThat(list.supportedAt(Level.ONE).users().getFirst().change().texts())
+                .containsOnlyKeys(ProfileField.CARD);
+        assertThat(list.supportedAt(Level.TWO)).isEqualTo(list);
+    }
+
+    @Test
+    void emailFieldAcceptsExactlyOneAddress() {
+        assertThat(ProfileField.EMAIL.problem("ann@uni.example")).isEmpty();
+        assertThat(ProfileField.EMAIL.problem("jörg.groß@bücher.example")).isEmpty();
+        assertThat(Stream.of("ann", "a@b, c@d", "Ann <ann@uni.example>", "a@b\nBcc: c@d"))
+                .allSatisfy(text -> assertThat(ProfileField.EMAIL.problem(text)).isPresent());
+    }
+
+    @Test
+    void languageFieldsNeedLevelFour() {
+        var details = new TreeMap<>(Map.of(LibraryDetail.DEFAULT_LANGUAGE, "de"));
+        var change = new PlaceDetails.Change(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
+
+        assertThat(List.<LibraryCommand>of(
+                        new LibraryCommand.ChooseMessages(ANN, new TreeMap<>(), false, Optional.of("de")),
+                        new LibraryCommand.ChangePlace(Scope.ALL, change),
+                        new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
+                        new PrivacyCommand.AcceptTerms(1, "de")))
+                .extracting(LibraryCommand::requiredLevel)
+                .containsOnly(Level.FOUR);
+    }
+}

@@ -1,0 +1,303 @@
+package dlsms.feature.account;
+
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.ClaimMapping;
+import dlsms.integration.auth.OidcClientConfig;
+import dlsms.process.FreePorts;
+import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests sign-in through the university's identity provider, in a library that has no student passwords. */
+class UniversitySignInFlowTest {
+
+    private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";
+
+    private StrictOidcProvider campus;
+    private WebNode node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        int port = FreePorts.address().getPort();
+        campus = new StrictOidcProvider("http://127.0.0.1:" + port + "/sign-in/done");
+        campus.knows(Map.of("uid", List.of("a.meyer"), "displayName", "Ada Meyer", "affiliation", "member"));
+        var claims = ClaimMapping.parse("student_id=uid,name=displayName,staff=affiliation:library");
+        node = WebNode.of(
+                folder,
+                port,
+                new OidcClientConfig(
+                        campus.issuer(),
+                        "dlsms",
+                        Optional.of(StrictOidcProvider.SECRET),
+                        OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                        claims,
+                        Optional.empty()));
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+        campus.close();
+    }
+
+    /** A minimal browser that keeps cookies. */
+    private final class Visitor {
+
+        private final Map<String, String> cookies = new TreeMap<>();
+
+        /** Requests a path of the node, and returns the redirect target. */
+        String goes(String path) {
+            String sent = cookies.entrySet().stream()
+                    .map(each -> each.getKey() + "=" + each.getValue())
+                    .collect(Collectors.joining("; "));
+            HttpResponse<String> answer = node.send(
+                    sent.isEmpty() ? node.request(path) : node.request(path).header("Cookie", sent));
+            answer.headers().allValues("Set-Cookie").forEach(each -> {
+                String[] cookie = each.split(";")[0].split("=", 2);
+                cookies.remove(cookie[0]);
+                if (!cookie[1].isEmpty()) {
+                    cookies.put(cookie[0], cookie[1]);
+                }
+            });
+            return answer.headers().firstValue("Location").orElseThrow();
+        }
+
+        /** Opens a page of the identity provider, and returns the path that it redirects back to. */
+        String signsIn(String page) {
+            var answer = node.send(java.net.http.HttpRequest.newBuilder(URI.create(page)));
+            URI back = URI.create(answer.headers().firstValue("Location").orElseThrow());
+            return back.getRawPath() + "?" + back.getRawQuery();
+        }
+    }
+
+    @Test
+    void signInsInSeveralTabsCanFinishInAnyOrder() {
+        var visitor = new Visitor();
+        String desk = visitor.goes("/sign-in?to=/s/7");
+        String staff = visitor.goes("/sign-in?to=/staff");
+        String first = visitor.goes("/sign-in?to=/");
+        assertThat(visitor.goes(visitor.signsIn(staff))).isEqualTo("/staff?signed-in");
+        assertThat(visitor.goes(visitor.signsIn(desk))).isEqualTo("/s/7?signed-in");
+        assertThat(visitor.goes(visitor.signsIn(first))).isEqualTo("/?signed-in");
+        assertThat(visitor.cookies).containsOnlyKeys("dlsms_session", "dlsms_id_token");
+    }
+
+    @Test
+    void studentsCanStaySignedInExceptAtTheKiosk() {
+        var phone = new Visitor();
+        assertThat(phone.goes(phone.signsIn(phone.goes("/sign-in?to=/s/7&stay=yes"))))
+                .isEqualTo("/s/7?signed-in");
+        assertThat(phone.cookies).containsOnlyKeys("dlsms_session", "dlsms_stays", "dlsms_id_token");
+
+        var kiosk = new Visitor();
+        kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk&stay=yes")));
+        assertThat(kiosk.cookies).containsOnlyKeys("dlsms_session", "dlsms_left");
+    }
+
+    @Test
+    void everyPageRequiresThePasswordAfterAKioskSignIn() {
+        var kiosk = new Visitor();
+        kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk")));
+        assertThat(kiosk.goes("/sign-in?to=/")).contains("prompt=login");
+    }
+
+    /** Entra ID ends a session only in the browser, and needs the hint to do so without a question. */
+    @Test
+    void kioskSignsOutInTheBrowserIfTheTokenHasALoginHint() {
+        campus.knows(Map.of("uid", "a.meyer", "login_hint", "O.opaque"));
+        var kiosk = new Visitor();
+        String end = kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk")));
+        assertThat(end).startsWith(campus.issuer() + "/end?").contains("logout_hint=O.opaque");
+        assertThat(kiosk.goes(kiosk.signsIn(end))).isEqualTo("/hall?kiosk&signed-in");
+        assertThat(kiosk.cookies).containsOnlyKeys("dlsms_session", "dlsms_left");
+    }
+
+    @Test
+    @NeedsBrowser
+    @Tier.Release
+    void signOutAfterLinkingAnAccountAlsoSignsOutAtTheProvider() {
+        campus.knows(Map.of("uid", "S2021001"));
+        try (var browser = new Browser(390, 800)) {
+            browser.open(node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.fill("form.link input", "password123");
+            browser.press("form.link button");
+            browser.press("nav a.to-me");
+            browser.press("button.sign-out");
+            org.awaitility.Awaitility.await().until(() -> !campus.ends.isEmpty());
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    @Tier.Release
+    void pagePassesTheChoiceToStaySignedIn() {
+        try (var browser = new Browser(390, 844)) {
+            browser.open(node.uri("/"));
+            browser.press(".stay input");
+            browser.press(".university a[href$='stay=yes']");
+            browser.find("nav");
+            assertThat((String) browser.ask("return document.cookie")).contains("dlsms_stays=yes");
+        }
+    }
+
+    /** The number of cookies must stay small, however many sign-ins a user starts. */
+    @Test
+    void onlyTheNewestPendingSignInsAreKept() {
+        var visitor = new Visitor();
+        String last = "";
+        for (int visit = 0; visit < 30; visit++) {
+            last = visitor.goes("/sign-in");
+        }
+        assertThat(visitor.cookies).hasSizeLessThan(12);
+        assertThat(visitor.goes(visitor.signsIn(last))).isEqualTo("/?signed-in");
+    }
+
+    /** During an upgrade, an older node may start or finish the sign-in. It uses one cookie for all tabs. */
+    @Test
+    void signInCookieIsCompatibleWithEarlierReleases() {
+        var visitor = new Visitor();
+        String page = visitor.goes("/sign-in");
+        assertThat(visitor.cookies.get("dlsms_visit").split("~")).hasSize(4);
+        visitor.cookies.keySet().removeIf(name -> name.startsWith("dlsms_visit_"));
+        assertThat(visitor.goes(visitor.signsIn(page))).isEqualTo("/?signed-in");
+    }
+
+    @Test
+    void localSignOutAlsoSignsOutAtTheProvider() {
+        var visitor = new Visitor();
+        visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/staff")));
+        assertThat(campus.visits.getLast()).doesNotContainKey("prompt");
+
+        String end = visitor.goes("/sign-out?to=/staff");
+        assertThat(end).startsWith(campus.issuer() + "/end?");
+        assertThat(visitor.goes(visitor.signsIn(end))).isEqualTo("/staff");
+        assertThat(campus.ends.getLast()).containsKey("id_token_hint");
+
+        // The user may have declined to sign out at the provider, so the next sign-in must prompt again.
+        String again = visitor.goes("/sign-in?to=/");
+        assertThat(visitor.goes(visitor.signsIn(again))).isEqualTo("/?signed-in");
+        assertThat(campus.visits.getLast()).containsEntry("prompt", "login");
+        visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/")));
+        assertThat(campus.visits.getLast()).doesNotContainKey("prompt");
+    }
+
+    @Test
+    void signOutWithoutAUniversitySessionSkipsTheProvider() {
+        assertThat(new Visitor().goes("/sign-out?to=/staff")).isEqualTo("/staff");
+        assertThat(new Visitor().goes("/sign-out?to=https://evil.example")).isEqualTo("/");
+        assertThat(campus.ends).isEmpty();
+    }
+
+    @Test
+    void kioskSignInIsRefusedIfTheProviderDoesNotReauthenticate() {
+        var visitor = new Visitor();
+        campus.knows(Map.of("uid", "a.meyer", "auth_time", 1_700_000_000));
+        assertThat(visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/hall?kiosk"))))
+                .isEqualTo("/hall?kiosk&refused=ID_TOKEN_INVALID");
+        assertThat(visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/")))).isEqualTo("/?signed-in");
+    }
+
+    @Test
+    @NeedsBrowser
+    void signOutButtonAlsoSignsOutAtTheProvider() {
+        try (var browser = new Browser(390, 800)) {
+            browser.open(node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.press("nav a.to-me");
+            browser.press("button.sign-out");
+            browser.find("a[href^='/sign-in']");
+            org.awaitility.Awaitility.await().until(() -> !campus.ends.isEmpty());
+            browser.find("a[href^='/sign-in']");
+            assertThat(browser.ask("return location.pathname + location.search"))
+                    .isEqualTo("/");
+            assertThat(campus.ends)
+                    .singleElement()
+                    .satisfies(end -> assertThat(end).containsKey("id_token_hint"));
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    @Tier.Release
+    void usedSignInLinkShowsNoErrorToASignedInUser() {
+        try (var browser = new Browser(390, 800)) {
+            browser.open(node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.find("nav a[aria-current=page]");
+            browser.open(node.uri("/sign-in/done?code=used&state=used/"));
+            browser.find("nav a[aria-current=page]");
+            browser.awaitNo("[role=alert]");
+
+            browser.run("return (await fetch('/v1/sessions/current', { method: 'DELETE' })).status");
+            browser.run("localStorage.clear()");
+            browser.open(node.uri("/sign-in/done?code=used&state=used/"));
+            browser.await("[role=alert]", "couldn’t verify your identity");
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    void kioskUseLeavesNoSessionBehind() {
+        try (var browser = new Browser(768, 1024)) {
+            browser.open(node.uri("/hall?kiosk&branch=Science%20Library"));
+            browser.press("a[href^='/sign-in']");
+            browser.press(".free-seats button");
+            browser.await("[role=status]", "is yours until");
+            assertThat(browser.ask("return location.search")).isEqualTo("?kiosk&branch=Science%20Library");
+            assertThat(campus.visits.getLast()).containsEntry("prompt", "login");
+            assertThat(campus.requests).contains("/end");
+
+            browser.press("button.done");
+            browser.find("a[href^='/sign-in']");
+            org.awaitility.Awaitility.await().until(() -> browser.run(STATUS).equals(401L));
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    @Tier.Release
+    void hallScreenStaysSetUpAfterAReload() {
+        try (var browser = new Browser(1280, 720)) {
+            browser.open(node.uri("/hall?branch=Science%20Library"));
+            browser.press("button.main");
+            browser.find(".area.free strong");
+            browser.open(node.uri("/hall?branch=Science%20Library"));
+            browser.find(".area.free strong");
+        }
+    }
+
+    /** Anybody can register a screen account, so it is read-only. */
+    @Test
+    void screenAccountCannotTakeASeat() {
+        String account = "{\"student_id\":\"screen-0123456789\",\"password\":\"password123\",\"name\":\"Hall\"}";
+        var screen = node.send(post(node.request("/v1/users:register"), account));
+        assertThat(screen.statusCode()).isEqualTo(200);
+        String token = "Bearer " + WebNode.json(screen).get("token").getAsString();
+        assertThat(node.send(node.request("/v1/branches").header("Authorization", token))
+                        .statusCode())
+                .isEqualTo(200);
+        String sitDown = "{\"end_time\":\"" + node.testNode.clock.now().plusSeconds(3_600) + "\"}";
+        assertThat(node.send(post(node.request("/v1/seats/26:sitDown").header("Authorization", token), sitDown))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(node.send(post(node.request("/v1/users:register"), account.replace("screen-", "s")))
+                        .body())
+                .contains("REGISTRATION_OFF");
+    }
+}

@@ -1,0 +1,249 @@
+package dlsms.feature.imports.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.model.Actor;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.Imports;
+import dlsms.feature.imports.MissingUserFinder;
+import dlsms.feature.imports.people.PeopleTable;
+import dlsms.feature.imports.table.ImportProgress.Step;
+import dlsms.net.gate.CallerAddress;
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.Limit;
+import dlsms.net.gate.Permit;
+import dlsms.net.gate.Permits;
+import dlsms.net.gate.TrustedProxies;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Result;
+import dlsms.service.TestNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImportQueueTest {
+
+    /** Two people, and enough blank lines to count as a large file. */
+    private static final Upload PEOPLE = new Upload(
+            ByteString.copyFromUtf8(
+                    "id,name\nN1,Ann\nN2,Ben\n" + " ".repeat(99).concat("\n").repeat(700)),
+            "");
+
+    private final CountDownLatch release = new CountDownLatch(1);
+    private final AtomicBoolean gone = new AtomicBoolean();
+    private final Permits permits = new Gate(TrustedProxies.parse(TrustedProxies.NONE), 1_024).permits();
+    private TestNode one;
+    private ImportQueue queue;
+    private Imports imports;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        one = TestNode.withSampleData(folder);
+        queue = new ImportQueue(one.gateway, permits);
+        imports = new Imports(one.gateway, queue);
+    }
+
+    @AfterEach
+    void stop() {
+        release.countDown();
+        one.close();
+    }
+
+    @Test
+    void importWaitsForItsTurnAndOutlivesItsCaller() {
+        occupy(() -> false);
+        var report = imports.importFile(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, false);
+        gone.set(true);
+        Permit other = permits.acquireUpload();
+        other.addBytes(Limit.UPLOAD_BYTES.max());
+        await("the file still counts against the limit")
+                .atMost(Duration.ofMinutes(1))
+                .until(other::isTooLarge);
+        assertThat(progress("term").step()).isEqualTo(Step.WAITING);
+
+        release.countDown();
+
+        assertThat(value(report.join()).codes())
+                .hasSize(2)
+                .isEqualTo(value(imports.codes(call(""), "term").join()));
+        assertThat(progress("term").step()).isEqualTo(Step.DONE);
+        assertThat(progress("term").counts().orElseThrow().added()).isEqualTo(2);
+        await().atMost(Duration.ofMinutes(1)).until(() -> !other.isTooLarge());
+    }
+
+    @Test
+    void previewStopsWhenItsCallerHasGone() {
+        var running = occupy(gone::get);
+        assertThat(progress("first").rowsDone()).isEqualTo(3);
+        gone.set(true);
+
+        assertThat(running.join()).isInstanceOf(Result.Failed.class);
+        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, PEOPLE, true)
+                                .join())
+                        .counts()
+                        .added())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void addingOnePersonDoesNotWaitForALargeImport() {
+        var large = occupy(() -> false);
+        var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
+
+        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, person, false)
+                                .join())
+                        .codes())
+                .hasSize(1);
+        assertThat(large).isNotDone();
+    }
+
+    @Test
+    void smallImportsDoNotDisplaceTheResultOfALargeOne() {
+        imports.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, false).join();
+        var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
+        IntStream.range(0, 21)
+                .forEach(at -> imports.importFile(call("form" + at), Imports.Kind.PEOPLE, person, false)
+                        .join());
+
+        assertThat(progress("term").step()).isEqualTo(Step.DONE);
+        assertThat(queue.progress(call(""), "form0")).isInstanceOf(Result.Failed.class);
+    }
+
+    @Test
+    void causeOfAFailedComparisonCanBeLookedUp() {
+        new MissingUserFinder(queue).find(call("list"), PEOPLE).join();
+
+        assertThat(progress("list").failure()).asString().contains("nobody in the table has an account");
+    }
+
+    @Test
+    void fullQueueRefusesWithTheNameOfItsLimit() {
+        occupy(() -> false);
+        IntStream.range(1, ImportQueue.JOBS_MAX).forEach(at -> queue.preview(call(""), PEOPLE, job -> at));
+
+        assertThat(queue.preview(call(""), PEOPLE, job -> 0).join()).asString().contains("Busy", "importsMax");
+    }
+
+    @Test
+    void exportIsRefusedUntilALargeImportHasEnded() {
+        var large = occupy(() -> false);
+        assertThat(queue.export(call(""), job -> new byte[1]).getNow(null))
+                .asString()
+                .contains("Busy", "largeTablesMax");
+
+        release.countDown();
+        large.join();
+        assertThat(value(queue.export(call(""), job -> new byte[1]).join())).hasSize(1);
+    }
+
+    @Test
+    void importThatFailedPartwayKeepsItsCodesAndIsCompletedOnAnotherNode() {
+        queue.submit(call("term"), "PEOPLE", PEOPLE, false, job -> {
+                    var table = new PeopleTable();
+                    var row = new LibraryCommand.UserRow("N1", UserChange.NONE, "");
+                    job.write(
+                            table.command(
+                                    List.of(table.withCode(row, new ImportCodes(one.gateway, job.user(), job.id())))),
+                            "first");
+                    throw new ImportJob.Stopped(new Failure.NotNow("the disk is full"));
+                })
+                .join();
+        assertThat(progress("term").failure()).contains(new Failure.NotNow("the disk is full"));
+
+        Imports elsewhere = one.imports; // has another queue
+        List<ImportReport.AccountCode> first =
+                value(elsewhere.codes(call(""), "term").join());
+        ImportReport rest = value(elsewhere
+                .importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, false)
+                .join());
+
+        assertThat(first).extracting(ImportReport.AccountCode::studentId).containsExactly("N1");
+        assertThat(rest.codes())
+                .extracting(ImportReport.AccountCode::code)
+                .hasSize(2)
+                .startsWith(first.getFirst().code());
+    }
+
+    @Test
+    void waitingImportStopsWhenItsCallersRoleIsWithdrawn() {
+        Call byAlice = call("term").withActor(giveAlice(Role.STAFF));
+        occupy(() -> false);
+        var report = imports.importFile(byAlice, Imports.Kind.PEOPLE, PEOPLE, false);
+
+        giveAlice(Role.STUDENT);
+        release.countDown();
+
+        assertThat(report.join()).asString().contains("NOT_ALLOWED");
+        assertThat(value(imports.codes(byAlice, "term").join())).isEmpty();
+    }
+
+    @Test
+    void runningImportStopsBeforeItsNextWriteWhenItsCallersRoleIsWithdrawn() {
+        var report = queue.submit(call("term").withActor(giveAlice(Role.STAFF)), "PEOPLE", PEOPLE, false, job -> {
+            giveAlice(Role.STUDENT);
+            job.write(
+                    new PeopleTable().command(List.of(new LibraryCommand.UserRow("N1", UserChange.NONE, ""))), "first");
+            return ImportReport.unreadable("the write was accepted");
+        });
+
+        assertThat(report.join()).asString().contains("NOT_ALLOWED");
+    }
+
+    private Actor giveAlice(Role role) {
+        var user = new UserId(1);
+        var command = new LibraryCommand.ChangeUser(user, UserChange.NONE.role(Optional.of(role)));
+        value(one.gateway.propose(call(""), command, answer -> true).join());
+        return new Actor(user, role, "Alice");
+    }
+
+    /** Starts a preview that runs until the test releases it. */
+    private CompletableFuture<Result<Boolean>> occupy(BooleanSupplier isGone) {
+        var began = new CompletableFuture<Boolean>();
+        var result = queue.preview(call("first", isGone), PEOPLE, job -> {
+            job.reportProgress(Step.CHECKING, 3, 10);
+            began.complete(true);
+            try {
+                return release.await(2, TimeUnit.MINUTES);
+            } catch (InterruptedException e) {
+                throw new CancellationException();
+            }
+        });
+        began.join();
+        return result;
+    }
+
+    private ImportProgress progress(String id) {
+        return value(queue.progress(call(""), id));
+    }
+
+    private static Call call(String id) {
+        return call(id, () -> false);
+    }
+
+    private static Call call(String id, BooleanSupplier isGone) {
+        var staff = new Actor(new UserId(0), Role.STAFF, "operator");
+        return new Call(staff, id, Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE, isGone, CallerAddress.UNKNOWN);
+    }
+
+    private static <T> T value(Result<T> result) {
+        return ((Result.Ok<T>) result).value();
+    }
+}

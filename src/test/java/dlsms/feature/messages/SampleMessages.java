@@ -1,0 +1,134 @@
+package dlsms.feature.messages;
+
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountHistory;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.User;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.messages.text.MessageContent;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** Sample letters about seat A5, dated a Tuesday at 14:00 in Berlin. */
+public final class SampleMessages {
+
+    public static final Instant NOW = Instant.parse("2026-12-08T13:00:00Z");
+    public static final Slot TIME = new Slot(NOW.plus(Duration.ofHours(1)), NOW.plus(Duration.ofHours(3)));
+    public static final MessageContent.SeatLocation PLACE =
+            new MessageContent.SeatLocation("A5", "Reading room", "2", "Main library");
+    public static final MessageContent.Library LIBRARY =
+            new MessageContent.Library("University Library", "https://seats.uni.example", ZoneId.of("Europe/Berlin"));
+
+    private SampleMessages() {}
+
+    public static MessageContent offer(int number) {
+        return of(PersonalNotice.Kind.SEAT_FREE, "en", number);
+    }
+
+    public static MessageContent of(PersonalNotice.Kind kind, String language) {
+        return of(kind, language, 1);
+    }
+
+    private static MessageContent of(PersonalNotice.Kind kind, String language, int number) {
+        return of(notice(kind, number, ""), language, PLACE);
+    }
+
+    public static MessageContent of(PersonalNotice notice, String language, MessageContent.SeatLocation place) {
+        boolean isAboutSeat = notice.seat().isPresent();
+        return new MessageContent(
+                notice.id().index() + "-1-mail",
+                notice,
+                reader(language),
+                isAboutSeat ? Optional.of(place) : Optional.empty(),
+                LIBRARY,
+                List.of(new MessageContent.Link(
+                        language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Accept seat",
+                        URI.create("https://seats.uni.example/do#x=1&y=2"))),
+                Optional.empty());
+    }
+
+    public static User reader(String language) {
+        var profile = Profile.of(field -> field == ProfileField.LANGUAGE ? language : "");
+        var standing = new AccountDetails(
+                profile,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                AccountAccess.NONE,
+                AccountHistory.NONE,
+                List.of(),
+                List.of());
+        return new User(new UserId(7), "s7", "Ann", "", Role.STUDENT, NOW, standing);
+    }
+
+    public static PersonalNotice notice(PersonalNotice.Kind kind, int number, String reason) {
+        boolean isAboutSeat = switch (kind) {
+            case PAUSED,
+                    PAUSED_HERE,
+                    PAUSE_LIFTED,
+                    BLOCKED,
+                    UNBLOCKED,
+                    PASSWORD_SET,
+                    ACCOUNT_ENDS,
+                    CLOSED_THEN,
+                    TAKEN_OFF_WAITLIST -> false;
+            default -> true;
+        };
+        boolean isReserved = switch (kind) {
+            case SEAT_FREE, WAITS_ON, WAIT_ENDED, LENT_SEAT_CLOSED -> false;
+            default -> isAboutSeat;
+        };
+        var reservation = new Reservation(
+                new ReservationId(number),
+                new UserId(7),
+                new SeatId(5),
+                TIME,
+                Reservation.Status.CONFIRMED,
+                NOW.minus(Duration.ofDays(1)),
+                Optional.empty(),
+                kind == PersonalNotice.Kind.REPORTED_EMPTY
+                        ? Optional.of(TIME.start().plus(Duration.ofMinutes(15)))
+                        : Optional.empty(),
+                ReservationDetails.DEFAULT);
+        Optional<Instant> until = switch (kind) {
+            case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));
+            case CHECK_IN_SOON -> Optional.of(TIME.start().plus(Duration.ofMinutes(15)));
+            case PAUSED, PAUSED_HERE, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
+            default -> Optional.empty();
+        };
+        Optional<Slot> wanted = switch (kind) {
+            case LENT_SEAT_CLOSED ->
+                Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))));
+            case CLOSED_THEN -> Optional.of(TIME);
+            default -> Optional.empty();
+        };
+        return new PersonalNotice(
+                new NoticeId(number, 1),
+                new UserId(7),
+                kind,
+                NOW,
+                isReserved ? Optional.of(reservation) : Optional.empty(),
+                isAboutSeat ? Optional.of(new SeatId(5)) : Optional.empty(),
+                until,
+                kind == PersonalNotice.Kind.SEAT_FREE ? Optional.of(NOW) : Optional.empty(),
+                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason,
+                wanted,
+                Optional.empty());
+    }
+}

@@ -1,0 +1,56 @@
+package dlsms.feature.messages.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Guest;
+import dlsms.core.model.Party;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class GuestMessageLimitTest {
+
+    private static final UserId GUEST = new UserId(2);
+
+    private final GuestMessageLimit limit = new GuestMessageLimit();
+
+    private long admitted(int host, Guest guest) {
+        Instant now = Instant.EPOCH;
+        var room = new Reservation(
+                new ReservationId(1),
+                new UserId(host),
+                new SeatId(1),
+                new Slot(now, now.plusSeconds(60)),
+                Reservation.Status.CONFIRMED,
+                now,
+                Optional.empty(),
+                Optional.empty(),
+                ReservationDetails.DEFAULT.with(Party.NONE.with(2, List.of(guest), now)));
+        var notice = PersonalNotice.of(new NoticeId(1, 0), GUEST, PersonalNotice.Kind.MEETING_CHANGED, now, room);
+        return Stream.generate(() -> new QueuedMessage("id", MessageChannel.MAIL, "", notice, now))
+                .limit(30)
+                .filter(limit::tryAcquire)
+                .count();
+    }
+
+    @Test
+    void eachHostCausesALimitedNumberOfEmailsUnlessTheGuestHasConfirmed() {
+        Guest invited = Guest.invited(GUEST, false);
+
+        assertThat(admitted(1, invited)).isEqualTo(20);
+        assertThat(admitted(3, invited)).isEqualTo(20);
+        assertThat(admitted(1, invited.withAnswer(true))).isEqualTo(30);
+    }
+}

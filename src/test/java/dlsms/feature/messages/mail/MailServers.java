@@ -1,0 +1,24 @@
+package dlsms.feature.messages.mail;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import java.util.stream.Stream;
+
+/** Creates real mail servers on free loopback ports. */
+public final class MailServers {
+
+    /** GreenMail's default of two seconds is too short on a busy machine. */
+    private static final long STARTUP_MILLIS_MAX = 60_000;
+
+    private MailServers() {}
+
+    public static GreenMail of(String... protocols) {
+        return new GreenMail(Stream.of(protocols).map(MailServers::setup).toArray(ServerSetup[]::new));
+    }
+
+    private static ServerSetup setup(String protocol) {
+        var setup = new ServerSetup(0, "127.0.0.1", protocol);
+        setup.setServerStartupTimeout(STARTUP_MILLIS_MAX);
+        return setup;
+    }
+}

@@ -1,0 +1,62 @@
+package dlsms.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+class HeapGrowthLimiterTest {
+
+    private static final long MIB = 1 << 20;
+
+    @Test
+    void largeHeapIsGarbageCollectedOnlyAfterItHasDoubled() {
+        var growth = new HeapGrowthLimiter();
+
+        assertThat(growth.isDue(10 * MIB, 57 * MIB)).isFalse();
+        assertThat(growth.isDue(10 * MIB, 74 * MIB)).isTrue();
+        assertThat(growth.isDue(300 * MIB, 599 * MIB)).isFalse();
+        assertThat(growth.isDue(300 * MIB, 600 * MIB)).isTrue();
+    }
+
+    @Test
+    void oldGarbageDoesNotFillALargeHeap() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process process = new ProcessBuilder(
+                        java,
+                        "-XX:+UseSerialGC",
+                        "-Xmx1g",
+                        "-Xms16m",
+                        "-Xmn8m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Garbage.class.getName())
+                .redirectErrorStream(true)
+                .start();
+
+        String lastLine = process.inputReader().lines().toList().getLast();
+
+        assertThat(Long.parseLong(lastLine)).isLessThan(160 * MIB);
+    }
+
+    /** Allocates 400 MiB of garbage that reaches the old generation, and prints the peak heap size. */
+    static final class Garbage {
+        private Garbage() {}
+
+        public static void main(String[] arguments) {
+            var growth = new HeapGrowthLimiter();
+            long largest = 0;
+            for (int round = 0; round < 20; round++) {
+                var kept = new ArrayList<byte[]>();
+                while (kept.size() < 20 * 1024) {
+                    kept.add(new byte[1024]);
+                }
+                largest = Math.max(largest, Runtime.getRuntime().totalMemory());
+                kept.clear();
+                growth.collectIfDue();
+            }
+            System.out.println(largest);
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dlsms.term;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.model.Actor;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Passage;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.DoorAccess;
+import dlsms.core.rules.Library;
+import dlsms.core.rules.LibraryRules;
+import dlsms.core.statemachine.OutageDetector;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.engine.raft.LogPosition;
+import dlsms.term.judge.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The system as people meet it: the real rules and state, with simulated time and outages, and without Raft. */
+final class SimulatedService {
+
+    /** The answer to every request during an outage. */
+    private static final Outcome UNAVAILABLE = Refusal.limitReached("outage", 0);
+
+    private final Library library;
+    private final LibraryRules dryRunRules = new LibraryRules(Policy.DEFAULT);
+    private final SeededRandom random;
+    private final Consumer<Step> observer;
+    private final Map<UserId, SortedMap<ReservationId, Reservation>> recentReservations = new TreeMap<>();
+    private Instant downUntil = Instant.EPOCH;
+    private Instant lastCommandTime = Instant.EPOCH;
+    private long index;
+
+    SimulatedService(TermSpec spec, Instant begin, Consumer<Step> observer) {
+        this.library = new Library(Policy.DEFAULT, spec.level(), spec.defect()::injectInto);
+        this.random = new SeededRandom(spec.seed(), "draws", 0);
+        this.observer = observer;
+        library.waitUntil(begin);
+    }
+
+    LibraryState state() {
+        return library.state;
+    }
+
+    Instant now() {
+        return library.now();
+    }
+
+    boolean isDown() {
+        return now().isBefore(downUntil);
+    }
+
+    void failFor(Duration time) {
+        downUntil = Collections.max(List.of(downUntil, now().plus(time)));
+    }
+
+    /** Lets time pass. Like a leader, the service acts on each deadline and draw when it is due. */
+    void advanceTo(Instant moment) {
+        while (true) {
+            Instant due = Stream.of(state().nextDue(), state().draws().nextDue())
+                    .flatMap(Optional::stream)
+                    .min(Instant::compareTo)
+                    .orElse(Instant.MAX);
+            Instant next = Collections.max(List.of(due, downUntil, now()));
+            if (next.isAfter(moment)) {
+                break;
+            }
+            library.waitUntil(next);
+            Step step = apply(
+                    Actor.SYSTEM,
+                    state().draws().isDue(next) ? new DrawCommand.ServeDraw(random.seed()) : new LibraryCommand.Tick());
+            if (step.events().isEmpty()) {
+                throw new IllegalStateException("what is due at " + due + " stays due");
+            }
+        }
+        library.waitUntil(Collections.max(List.of(moment, now())));
+    }
+
+    /** Sends a command, which takes a second. Commands of a higher level are refused, as by a node. */
+    Outcome send(Actor actor, LibraryCommand command) {
+        advanceTo(now().plusSeconds(1));
+        return isDown() || !state().level().supports(command.requiredLevel())
+                ? UNAVAILABLE
+                : apply(actor, command).outcome();
+    }
+
+    Outcome send(LibraryCommand byStaff) {
+        return send(Library.STAFF, byStaff);
+    }
+
+    private Step apply(Actor actor, LibraryCommand command) {
+        Duration gapMax = OutageDetector.DEFAULT.gapMax();
+        if (lastCommandTime.isBefore(downUntil)
+                && state().availabilityNeededSince()
+                        .filter(since -> now().isAfter(since.plus(gapMax)))
+                        .isPresent()) {
+            state().recordOutageEnd(now());
+        }
+        lastCommandTime = now();
+        Outcome outcome = library.does(actor, command);
+        List<LibraryEvent> events = List.copyOf(library.events);
+        library.events.clear();
+        events.stream()
+                .flatMap(event -> Library.reservationOf(event).stream())
+                .forEach(each -> recentReservations
+                        .computeIfAbsent(each.user(), any -> new TreeMap<>())
+                        .put(each.id(), each));
+        var entry = new OutboxEntry(new LogPosition(1, ++index), now(), actor, events);
+        var step =
+                new Step(now(), actor, command, outcome, events, PersonalNotices.of(entry, Optional.of(user -> true)));
+        observer.accept(step);
+        return step;
+    }
+
+    Outcome dryRun(UserId user, LibraryCommand command) {
+        return dryRunRules
+                .decide(state(), new Actor(user, Role.STUDENT, ""), now(), command)
+                .outcome();
+    }
+
+    /** Reports a passage with the reservations that a node would add. */
+    void reportPassage(UserId user, Passage passage) {
+        var concerned = new Slot(passage.time(), passage.time().plus(Passage.PRESENCE_DURATION_MAX));
+        Collection<Reservation> own =
+                recentReservations.getOrDefault(user, new TreeMap<>()).values();
+        own.removeIf(each -> each.slot().end().isBefore(now().minus(Duration.ofDays(2))));
+        send(new PresenceCommand.PassGate(
+                user,
+                passage,
+                own.stream()
+                        .filter(each -> each.slot().overlaps(concerned))
+                        .map(Reservation::id)
+                        .toList()));
+    }
+
+    /** Holds a card to a room's lock, and returns whether it opens. */
+    boolean opensDoor(Person person, SeatId room) {
+        DoorAccess access =
+                DoorAccess.of(state(), state().schedule(room).orElseThrow(), state().user(person.id()), now());
+        return !isDown()
+                && access.reason().grantsAccess()
+                && access.toCheckIn().stream()
+                        .allMatch(due -> send(person.actor(), new LibraryCommand.CheckIn(due, Optional.of(Proof.GATE)))
+                                instanceof Outcome.CheckedIn);
+    }
+}
