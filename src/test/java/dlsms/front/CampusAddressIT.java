@@ -30,8 +30,13 @@ class CampusAddressIT {
                 .issue("n1", List.of("localhost", "127.0.0.1"), Instant.now());
         var sockets = ServerTrust.in(keys.resolve("ca.crt")).getSocketFactory();
         String httpsPort = FreePorts.take(1).getFirst().toString();
-        try (var cluster = RealCluster.start("CampusAddressIT", 1, List.of("--tls", keys.toString(), "--https-port", httpsPort));
-                var nginx = Nginx.startPackaged(keys, List.of("DLSMS_HTTPS_PORT=" + httpsPort, "DLSMS_GRPC_PORT=" + cluster.node(0).grpcPort()))) {
+        try (var cluster = RealCluster.start(
+                        "CampusAddressIT", 1, List.of("--tls", keys.toString(), "--https-port", httpsPort));
+                var nginx = Nginx.startPackaged(
+                        keys,
+                        List.of(
+                                "DLSMS_HTTPS_PORT=" + httpsPort,
+                                "DLSMS_GRPC_PORT=" + cluster.node(0).grpcPort()))) {
             int nodePort = cluster.node(0).httpPort();
             String token = cluster.operatorToken();
             OpenResponse.post(nodePort, token, "/v1/branches/Main/seats", "{\"area\":\"Old room\"}");

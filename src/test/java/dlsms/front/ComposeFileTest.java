@@ -34,7 +34,18 @@ class ComposeFileTest {
     void composeFileDefinesAllServices() {
         assertThat(services.keySet())
                 .containsExactly(
-                        "backup", "grafana", "n1", "n2", "n3", "n4", "n5", "nginx", "postgres", "prometheus", "redirect", "redis");
+                        "backup",
+                        "grafana",
+                        "n1",
+                        "n2",
+                        "n3",
+                        "n4",
+                        "n5",
+                        "nginx",
+                        "postgres",
+                        "prometheus",
+                        "redirect",
+                        "redis");
         assertThat(image("postgres")).matches("postgres:(1[6-9]|[2-9][0-9]).*");
         assertThat(image("redis")).matches("redis:([7-9]|[1-9][0-9]).*");
         assertThat(services.values().stream()

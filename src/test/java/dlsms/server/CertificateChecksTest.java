@@ -68,7 +68,8 @@ class CertificateChecksTest {
     @Test
     void theFindingAboutTheFrontCertificateNamesCommands() throws IOException {
         Files.copy(folder.resolve("n1/node.crt"), folder.resolve("n1/front.crt"));
-        assertThat(findings(false, 390)).anyMatch(each -> each.matches(".*front.crt.*certbot renew.*compose/private/front.*-s reload.*"));
+        assertThat(findings(false, 390))
+                .anyMatch(each -> each.matches(".*front.crt.*certbot renew.*compose/private/front.*-s reload.*"));
     }
 
     private List<String> findings(boolean isAlone, int day) {
