@@ -150,7 +150,7 @@ public final class Responses {
                 .putHeader("X-Accel-Buffering", "no");
     }
 
-    /** Sends a picture, whose address has the hash of its content, or any other file as a download. */
+    /** Sends a picture inline, or any other file as a download. A picture's URL contains the hash of its content. */
     static void sendFile(RoutingContext context, HttpBody file) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {

@@ -46,7 +46,7 @@ public final class PastReservations {
     public static void scan(LibraryMachine machine, int newest, int max, Predicate<List<Reservation>> shouldStop) {
         int last = newest;
         for (int searched = 0; last > 0 && searched < max; searched += BATCH_SIZE) {
-            List<Reservation> past = machine.pastUpTo(new ReservationId(last), BATCH_SIZE);
+            List<Reservation> past = machine.pastReservationsUpTo(new ReservationId(last), BATCH_SIZE);
             last = shouldStop.test(past) || past.size() < BATCH_SIZE
                     ? 0
                     : past.getLast().number() - 1;

@@ -62,8 +62,8 @@ final class SimulatedRecords implements LibraryRecords {
     }
 
     @Override
-    public List<Reservation> pastUpTo(ReservationId last, int max) {
-        return disk.records().pastUpTo(last, max);
+    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
+        return disk.records().pastReservationsUpTo(last, max);
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
-/** Reserves the best seats that fit a wish, for {@link LibraryCommand.ReserveAny} and for the daily draw. */
+/** Reserves the best seats that match the criteria, for {@link LibraryCommand.ReserveAny} and for the daily draw. */
 final class AnySeatRules {
 
     private final ReservationRules reservations;

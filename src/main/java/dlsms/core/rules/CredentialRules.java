@@ -50,8 +50,8 @@ final class CredentialRules {
     }
 
     /**
-     * Refuses three changes: turning a person into a program or back, detaching one's own account from the university,
-     * and restoring a person's rights with a key that they created.
+     * Refuses three changes: changing the kind of account (person, program or screen), unlinking one's own account from
+     * the university, and restoring a person's rights with a key that they created.
      */
     static Optional<Outcome.Rejected> check(RuleContext context, User before, UserChange change) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {

@@ -104,7 +104,10 @@ final class FollowUps {
         return context.state().reservation(changed.id()).filter(room -> room.status() == Reservation.Status.CHECKED_IN);
     }
 
-    /** Offers the seat from now, and after each of its reservations that ends within the ended report's period. */
+    /**
+     * Offers the seat to the waitlist after its report has ended: from now, and from the end of each reservation that
+     * ends within the report's period.
+     */
     private void offerReportedTime(Seat reported) {
         Seat seat = context.state().seat(reported.id()).orElseThrow();
         Instant end = reported.details().report().orElseThrow().period().end();

@@ -292,7 +292,7 @@ final class PartyRules {
                 .reservation(command.reservation())
                 .filter(each -> each.party().guest(guest).isPresent())
                 .map(each -> ticks.applyDueDeadlines(context, each))
-                .map(current -> current.then(answerAll(context, command, current.reservation())))
+                .map(current -> current.then(answerIncludingSeries(context, command, current.reservation())))
                 .orElseGet(() -> Decision.of(Refusal.NOT_INVITED.rejected()));
     }
 
@@ -300,7 +300,8 @@ final class PartyRules {
      * Records the guest's answer for the named reservation and, if that succeeds, for the rest of its series where
      * possible.
      */
-    private Decision answerAll(RuleContext context, PartyCommand.AnswerInvitation command, Reservation named) {
+    private Decision answerIncludingSeries(
+            RuleContext context, PartyCommand.AnswerInvitation command, Reservation named) {
         List<Reservation> confirmed = new ArrayList<>();
         Decision first = answer(context, command, named, confirmed);
         if (!command.wholeSeries() || first.outcome() instanceof Outcome.Rejected) {

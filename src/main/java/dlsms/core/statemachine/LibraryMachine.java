@@ -476,8 +476,8 @@ public final class LibraryMachine implements StateMachine {
      * Reads all users' past reservations in descending order, starting at {@code last}. Must not be called on the main
      * loop.
      */
-    public List<Reservation> pastUpTo(ReservationId last, int max) {
-        return records.pastUpTo(last, max);
+    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
+        return records.pastReservationsUpTo(last, max);
     }
 
     /** Thread-safe. */

@@ -48,7 +48,7 @@ public interface LibraryRecords {
     List<Reservation> pastWithRoomAnswer(UserId user);
 
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
-    List<Reservation> pastUpTo(ReservationId last, int max);
+    List<Reservation> pastReservationsUpTo(ReservationId last, int max);
 
     /** Returns the content of a picture. By default, the records have none. Thread-safe. */
     default Optional<Picture.Content> picture(String hash) {

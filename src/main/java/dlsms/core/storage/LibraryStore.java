@@ -208,7 +208,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
-    public List<Reservation> pastUpTo(ReservationId last, int max) {
+    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
         return database.reportingCorruption(() -> past.upTo(last, max));
     }
 

@@ -56,13 +56,16 @@ public final class MetaKey {
     /** The prefix of place details. */
     static final byte[] PLACE_DETAILS = ascii("place-details/");
 
-    // This and the next three constants are the prefixes of loan records.
+    // The prefixes of loan records.
     static final byte[] LOAN_PLACES = ascii("loan-place/");
     static final byte[] LOANS = ascii("loan/");
     static final byte[] ALLOCATIONS = ascii("allocation/");
     static final byte[] APPLICATIONS = ascii("application/");
+
+    // The prefixes of daily draw records.
     static final byte[] DRAW_ENTRIES = ascii("draw-entry/");
     static final byte[] DRAW_RESULTS = ascii("draw-result/");
+
     static final byte[] CUSTOM_TEXTS = ascii("own-texts/");
 
     /** The prefix of outgoing messages. */

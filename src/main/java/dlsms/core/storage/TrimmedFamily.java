@@ -33,7 +33,7 @@ final class TrimmedFamily {
      * Deletes the records before {@code keptFrom} if there are enough of them, or if the retention cutoff for names has
      * moved since the last deletion.
      *
-     * @param droppedBefore that cutoff; see {@link KeptNames}
+     * @param droppedBefore that cutoff; see {@link dlsms.core.model.NameRetention}
      */
     void trim(RocksBatch batch, long keptFrom, Instant droppedBefore) {
         if (keptFrom - firstIndex >= (droppedBefore.equals(lastCutoff) ? TRIM_BATCH_ENTRIES : 1)) {

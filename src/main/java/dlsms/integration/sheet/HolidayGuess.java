@@ -185,8 +185,9 @@ public enum HolidayGuess {
         return remarks.matcher(text)
                 .results()
                 .map(found -> found.group(1).strip())
-                .anyMatch(remark -> !HolidayWords.PLAIN_REMARK.matcher(remark).matches()
-                        && !HolidayWords.COUNTRIES.matcher(remark).matches());
+                .anyMatch(remark ->
+                        !HolidayWords.NON_REGIONAL_REMARK.matcher(remark).matches()
+                                && !HolidayWords.COUNTRIES.matcher(remark).matches());
     }
 
     private static boolean hasSeveralPlaces(VEvent event) {

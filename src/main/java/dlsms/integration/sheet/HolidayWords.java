@@ -19,7 +19,7 @@ final class HolidayWords {
 
     static final Pattern NAMES_LIBRARY = words("librar|bibliot|馆");
 
-    /** Matches titles that give other opening hours, or deny a closure. */
+    /** Matches titles that announce different opening hours, or say that the library is not closed. */
     static final Pattern OTHER_HOURS =
             words("\\b(?:(?:extended|reduced|short|shortened|limited|special|holiday|regular|normal|opening) hours"
                     + "|\\w*öffnungszeit\\w*|(?:not|nicht) (?:closed|geschlossen)|no closure|keine schließung"
@@ -74,7 +74,7 @@ final class HolidayWords {
     static final Pattern REMARK = words("(?:[(（\\[【]|\\s[-–]\\s)([^()（）\\[\\]【】]*+)[)）\\]】]?");
 
     /** Matches the remarks that don't limit a holiday to a region. */
-    static final Pattern PLAIN_REMARK =
+    static final Pattern NON_REGIONAL_REMARK =
             words("(?:day off|observed|substitute|in lieu|(?:public|bank|national|federal) holiday|holiday|day|tag"
                     + "|gesetzlicher|feiertag|bundesweit|nationwide|first|second|\\d(?:st|nd)|[第天休假期\\W\\d])*+");
 

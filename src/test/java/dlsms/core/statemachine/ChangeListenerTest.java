@@ -131,8 +131,8 @@ class ChangeListenerTest {
         }
 
         @Override
-        public List<Reservation> pastUpTo(ReservationId last, int max) {
-            return held.pastUpTo(last, max);
+        public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
+            return held.pastReservationsUpTo(last, max);
         }
 
         @Override

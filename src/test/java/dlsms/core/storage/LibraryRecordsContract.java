@@ -129,9 +129,11 @@ public interface LibraryRecordsContract {
         }
         records().write(change(1, events));
         var reopened = reopened();
-        assertThat(numbers(reopened.pastUpTo(new ReservationId(9), 2))).containsExactly(4, 2);
-        assertThat(numbers(reopened.pastUpTo(new ReservationId(2), 9))).containsExactly(2, 1);
-        assertThat(reopened.pastUpTo(new ReservationId(0), 9)).isEmpty();
+        assertThat(numbers(reopened.pastReservationsUpTo(new ReservationId(9), 2)))
+                .containsExactly(4, 2);
+        assertThat(numbers(reopened.pastReservationsUpTo(new ReservationId(2), 9)))
+                .containsExactly(2, 1);
+        assertThat(reopened.pastReservationsUpTo(new ReservationId(0), 9)).isEmpty();
     }
 
     @Test

@@ -172,7 +172,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
-    public List<Reservation> pastUpTo(ReservationId last, int max) {
+    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
         return past.headMap(last, true).descendingMap().values().stream()
                 .limit(max)
                 .toList();

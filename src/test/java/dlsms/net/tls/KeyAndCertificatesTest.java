@@ -16,9 +16,10 @@ class KeyAndCertificatesTest {
     /** Decrypting the key costs many times more than the rest of a handshake. */
     @Test
     void handshakesShareTheDecryptedKey(@TempDir Path folder) throws IOException {
-        Path keys = Authority.in(folder, Instant.now()).issue("n1", List.of("localhost"), Instant.now());
-        var manager =
-                (X509KeyManager) new TlsFolder(keys).now().node().managers().getKeyManagers()[0];
+        Path keys = CertificateAuthority.openOrCreate(folder, Instant.now())
+                .issue("n1", List.of("localhost"), Instant.now());
+        var manager = (X509KeyManager)
+                new TlsFolder(keys).current().node().keyManagerFactory().getKeyManagers()[0];
 
         assertThat(keyForHandshake(manager)).isNotNull().isSameAs(keyForHandshake(manager));
     }
