@@ -54,7 +54,7 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                 incoming -> PersonalDataInventory.read(gateway, incoming.read())
                         .thenCompose(result -> buildAsync(
                                 result,
-                                inventory -> new PrivacyRecordBuilder(installation, inventory).build(gateway.now()))),
+                                inventory -> new PrivacyRecordProtos(installation, inventory).build(gateway.now()))),
                 record -> record);
     }
 

@@ -14,8 +14,8 @@ public final class ExtraCellDetector {
 
     public static final String ERROR_MESSAGE =
             "the row has more cells than titles. In a CSV file, put quotation marks around"
-                    + " a text with a comma or semicolon. In a spreadsheet, move the texts under their titles and empty the"
-                    + " other cells. Or give the last column a title";
+                    + " a text with a comma or semicolon. In a spreadsheet, move the texts under their titles and"
+                    + " empty the other cells. Or give the last column a title";
 
     private final RawRows.Row header;
     private final List<Integer> rowsWithExtraText = new ArrayList<>();

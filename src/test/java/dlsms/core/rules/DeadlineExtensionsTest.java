@@ -222,7 +222,8 @@ class DeadlineExtensionsTest {
     @CsvSource({"08:40, true", "08:54, false"})
     void hostIsPenalisedOnlyAfterAFullWindowWithAllGuestsConfirmed(String confirmation, boolean isPenalised) {
         campus.sets("""
-                {"branch": "Main", "area": "Rooms", "approval_hours": 48, "confirmations_min": 1, "confirm_minutes": 90}""");
+                {"branch": "Main", "area": "Rooms", "approval_hours": 48, "confirmations_min": 1,
+                 "confirm_minutes": 90}""");
         Reservation room = reserves(ROOM, "08:00", "12:00", campus.ben);
         campus.waitsUntil("08:40");
         accepted(library.does(new PartyCommand.DecideApproval(room.id(), true, false)));

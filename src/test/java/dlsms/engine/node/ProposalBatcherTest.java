@@ -121,7 +121,7 @@ class ProposalBatcherTest {
         assertThatThrownBy(() -> new NodeSettings.Batching(some.negated(), some, 8))
                 .hasMessageContaining("inFlightWaitMax");
         assertThatThrownBy(() -> new NodeSettings.Batching(some, some.negated(), 8))
-                .hasMessageContaining("pauseMax");
+                .hasMessageContaining("lingerMax");
         assertThatThrownBy(() -> new NodeSettings.Batching(some, some, 1)).hasMessageContaining("answeredMin");
     }
 

@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Describes the systems that store or receive personal data. A system without an address is shown as disabled. */
-final class DataLocationDescriptions {
+final class DataLocationProtos {
 
     private final Installation installation;
     private final Installation.Servers servers;
     private final PersonalDataInventory inventory;
 
-    DataLocationDescriptions(Installation installation, PersonalDataInventory inventory) {
+    DataLocationProtos(Installation installation, PersonalDataInventory inventory) {
         this.installation = installation;
         this.servers = installation.servers();
         this.inventory = inventory;
@@ -66,7 +66,7 @@ final class DataLocationDescriptions {
                 "The periods above apply. " + historyLimits
                         + (days == 0
                                 ? ", which can be years in a small library."
-                                : ", and drops what is older than " + DataCategoryDescriptions.pluralize(days, "day")
+                                : ", and drops what is older than " + DataCategoryProtos.pluralize(days, "day")
                                         + "."));
     }
 
@@ -82,7 +82,7 @@ final class DataLocationDescriptions {
                 "The copy follows the nodes. "
                         + (days == 0
                                 ? "The audit log stays until an administrator deletes it."
-                                : "The audit log keeps names for " + DataCategoryDescriptions.pluralize(days, "day")
+                                : "The audit log keeps names for " + DataCategoryProtos.pluralize(days, "day")
                                         + ".")
                         + " An erasure takes the person's name and addresses out of it.");
     }
@@ -179,7 +179,7 @@ final class DataLocationDescriptions {
                         + " reasons that staff gave. The page names nobody, but somebody who knows who has a place can"
                         + " find that person's ticket.",
                 "The tickets are deleted "
-                        + DataCategoryDescriptions.pluralize((int) LoanLimits.RETENTION.toDays(), "day")
+                        + DataCategoryProtos.pluralize((int) LoanLimits.RETENTION.toDays(), "day")
                         + " after the allocation's period. Readers may keep copies.");
     }
 
@@ -199,7 +199,7 @@ final class DataLocationDescriptions {
         String staySignedInText = days == 0
                 ? ""
                 : " If a student chooses to stay signed in, a second cookie records the choice, and the session lasts"
-                        + " up to " + DataCategoryDescriptions.pluralize(days, "day") + ". These cookies expire after "
+                        + " up to " + DataCategoryProtos.pluralize(days, "day") + ". These cookies expire after "
                         + Tokens.IDLE_TIMEOUT.toDays() + " days without use.";
         return place(
                 "browsers",

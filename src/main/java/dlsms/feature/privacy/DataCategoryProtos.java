@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Describes the categories of personal data in a cluster. A category is listed if its feature is enabled, or if some of
  * its data is still stored.
  */
-final class DataCategoryDescriptions {
+final class DataCategoryProtos {
 
     private static final String ACCOUNT_LIFETIME = "as long as the account";
 
@@ -26,7 +26,7 @@ final class DataCategoryDescriptions {
     private final PersonalDataInventory inventory;
     private final List<DataCategory> all = new ArrayList<>();
 
-    DataCategoryDescriptions(Installation.Servers servers, PersonalDataInventory inventory) {
+    DataCategoryProtos(Installation.Servers servers, PersonalDataInventory inventory) {
         this.servers = servers;
         this.inventory = inventory;
     }

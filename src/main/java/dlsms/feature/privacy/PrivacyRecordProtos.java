@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the record of processing activities (Article 30 GDPR) from a node's options and the cluster's state. */
-final class PrivacyRecordBuilder {
+final class PrivacyRecordProtos {
 
     private final Installation installation;
     private final PersonalDataInventory inventory;
 
-    PrivacyRecordBuilder(Installation installation, PersonalDataInventory inventory) {
+    PrivacyRecordProtos(Installation installation, PersonalDataInventory inventory) {
         this.installation = installation;
         this.inventory = inventory;
     }
@@ -30,8 +30,8 @@ final class PrivacyRecordBuilder {
                 .addAllNodes(inventory.nodes())
                 .setPeople(inventory.countPeople(user -> true))
                 .setKeeping(PersonalDataProtos.retentionPeriods(inventory.retention()))
-                .addAllData(new DataCategoryDescriptions(installation.servers(), inventory).all())
-                .addAllPlaces(new DataLocationDescriptions(installation, inventory).all())
+                .addAllData(new DataCategoryProtos(installation.servers(), inventory).all())
+                .addAllPlaces(new DataLocationProtos(installation, inventory).all())
                 .addAllReaders(readers())
                 .addAllSafeguards(safeguards())
                 .addAllWarnings(warnings())
